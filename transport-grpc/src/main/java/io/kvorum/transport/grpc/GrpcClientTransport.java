@@ -28,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client transport {@code grpc}. The sockets belong to the listener that all transports share; gRPC's server gets
- * connections that are known to speak HTTP/2.
+ * The client transport {@code grpc}. The sockets belong to the listener that all transports share; connections that are known to
+ * speak HTTP/2 go to {@link GrpcConnections}, or to gRPC's own server if reflection is on, which only that one has.
  */
 final class GrpcClientTransport implements ClientTransport {
     /**
@@ -48,7 +48,7 @@ final class GrpcClientTransport implements ClientTransport {
     private final CallEnvironment environment;
     private final Http2Protocol protocol;
     private final ProtocolGate gate;
-    private Server server;
+    private @Nullable Server server;
     private @Nullable GrpcConnections connections;
 
     GrpcClientTransport(GrpcSettings settings, ClientListener listener, NodeRuntime runtime, int messageBytesMax) {
@@ -79,22 +79,29 @@ final class GrpcClientTransport implements ClientTransport {
                 .<BooleanSupplier>map(node -> node::isLearner)
                 .orElse(() -> false));
         List<ServedMethod<?, ?>> methods = new ServerMethods(environment).of(services, health);
-        server = builder(LibraryServices.of(methods, environment.connections())).build();
-        try {
-            server.start();
-        } catch (IOException cause) {
-            throw new ComponentException("gRPC does not take connections: " + cause.getMessage(), cause);
-        }
-        if (!settings.reflection()) {
-            connections = new GrpcConnections(methods, rules());
+        if (settings.reflection()) {
+            server = startLibrary(methods);
+        } else {
+            connections = new GrpcConnections(methods, listener.httpRequests(), rules());
             protocol.serveDirectly(connections::serve);
         }
         gate.open();
     }
 
+    private Server startLibrary(List<ServedMethod<?, ?>> methods) {
+        try {
+            return builder(LibraryServices.of(methods, environment.connections()))
+                    .build()
+                    .start();
+        } catch (IOException cause) {
+            throw new ComponentException("gRPC does not take connections: " + cause.getMessage(), cause);
+        }
+    }
+
     private ConnectionRules rules() {
         return new ConnectionRules(
                 environment.clock(),
+                environment.memory(),
                 GrpcCall.METADATA_BYTES_MAX,
                 settings.concurrentStreamsMax(),
                 RESETS_MAX,
@@ -128,30 +135,26 @@ final class GrpcClientTransport implements ClientTransport {
             builder.addService(definition);
             known.put(definition.getServiceDescriptor().getName(), definition);
         });
-        if (settings.reflection()) {
-            builder.addService(ProtoReflectionServiceV1.newInstance());
-        }
+        builder.addService(ProtoReflectionServiceV1.newInstance());
         return builder.fallbackHandlerRegistry(new UnknownMethods(known));
     }
 
     @Override
     public void drain(Duration limit) {
         listener.stopAccepting();
-        if (server == null) {
-            return;
+        if (server != null) {
+            server.shutdown();
         }
-        server.shutdown();
         environment.streams().stop();
-        long end = environment.clock().nanoseconds() + limit.toNanos();
         try {
             if (connections != null) {
                 connections.drain(limit);
             }
-            if (!server.awaitTermination(end - environment.clock().nanoseconds(), TimeUnit.NANOSECONDS)) {
+            if (server != null && !server.awaitTermination(limit.toNanos(), TimeUnit.NANOSECONDS)) {
                 server.shutdownNow();
             }
         } catch (InterruptedException interrupted) {
-            server.shutdownNow();
+            close();
             Thread.currentThread().interrupt();
         }
     }

@@ -42,10 +42,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** H2: over TLS, one connection of HTTP/2 carries calls of gRPC and everything else. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class Http2Test {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
+
+    /** With it, gRPC's own server reads the frames. */
+    @Parameter
+    private boolean reflection;
 
     @TempDir
     private Path directory;
@@ -70,7 +79,7 @@ class Http2Test {
         Config config = Config.builder(HttpSettings.KEYS)
                 .set(HttpSettings.HOST_WHITELIST, "known.example")
                 .build();
-        node = new TestNode(config, List.of(endpoint), "grpc", "http").serve();
+        node = new TestNode(config, reflection, List.of(endpoint), "grpc", "http").serve();
 
         identity = FileIdentity.read(TlsSettings.client(trust).showing(files("client", AUTHORITY.issue("alice"))));
         TlsCredentials own = identity.current();

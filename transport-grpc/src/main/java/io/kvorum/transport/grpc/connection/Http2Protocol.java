@@ -4,7 +4,6 @@ import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.transport.netty.ClientProtocol;
 import io.kvorum.transport.netty.HttpRequests;
 import io.kvorum.transport.netty.ProtocolMatch;
-import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -14,8 +13,8 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP/2, which is gRPC in plain text (H1), and mostly over TLS (H2). In plain text connections are served directly; those that may bring
- * other requests too are handed to gRPC's own server.
+ * HTTP/2, which is gRPC in plain text (H1), and mostly over TLS (H2). Connections are served directly, or else handed to
+ * gRPC's own server.
  */
 public final class Http2Protocol implements ClientProtocol {
     /** The address under which gRPC's server believes to listen. */
@@ -79,7 +78,7 @@ public final class Http2Protocol implements ClientProtocol {
         return server;
     }
 
-    /** Lets plain connections be served in another way than by gRPC's own server; to be said before connections come. */
+    /** Lets connections be served in another way than by gRPC's own server; to be said before connections come. */
     public void serveDirectly(DirectServer newDirect) {
         direct = newDirect;
     }
@@ -87,7 +86,7 @@ public final class Http2Protocol implements ClientProtocol {
     @Override
     public void install(Channel connection, Runnable begin) {
         DirectServer present = direct;
-        if (present != null && !ConnectionSecurity.of(connection).encrypted()) {
+        if (present != null) {
             present.serve(connection, begin);
             return;
         }

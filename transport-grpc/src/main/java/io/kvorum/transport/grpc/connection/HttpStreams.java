@@ -5,17 +5,14 @@ import io.kvorum.transport.netty.CallAccount;
 import io.kvorum.transport.netty.ConnectionMemory;
 import io.kvorum.transport.netty.HttpRequests;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -27,8 +24,6 @@ import java.util.Map;
  * the server of HTTP requests. On the event loop of the connection.
  */
 final class HttpStreams {
-    /** What a request costs at least: its objects and ours. Its body and answer are for the server of requests to count. */
-    private static final int REQUEST_BYTES = 8 * 1024;
 
     private final HttpRequests requests;
     private final Http2ConnectionHandler handler;
@@ -47,8 +42,7 @@ final class HttpStreams {
             public void onStreamClosed(Http2Stream stream) {
                 RequestChannel request = stream.getProperty(requestKey);
                 if (request != null) {
-                    request.close();
-                    request.account().end();
+                    request.end();
                 }
             }
         });
@@ -60,11 +54,11 @@ final class HttpStreams {
         RequestChannel present = find(streamId);
         if (present != null) {
             // Trailers, which no page and no gateway call has a use for.
-            present.receive(LastHttpContent.EMPTY_LAST_CONTENT);
+            present.receiveBody(Unpooled.EMPTY_BUFFER, true);
             return true;
         }
         CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
-        if (type != null && type.toString().contains("application/grpc")) {
+        if (type != null && RequestChannel.isForGrpc(type.toString())) {
             return false;
         }
         Http2Stream stream = handler.connection().stream(streamId);
@@ -78,22 +72,12 @@ final class HttpStreams {
     private void begin(ChannelHandlerContext ctx, Http2Stream stream, Http2Headers headers, boolean endOfStream)
             throws Http2Exception {
         HttpRequest message = HttpConversionUtil.toHttpRequest(stream.id(), headers, true);
-        // One request to a stream: what ends after it is the stream, not the connection.
-        HttpUtil.setKeepAlive(message, false);
-        CallAccount account = new CallAccount(budget, memory);
-        RequestChannel request = new RequestChannel(ctx, handler, stream, account);
+        RequestChannel request = new RequestChannel(
+                ctx.channel(), new LibraryStream(ctx, handler, stream), new CallAccount(budget, memory));
         stream.setProperty(requestKey, request);
-        // A connection of HTTP/1 has one request at a time; here as many may come as there is memory for.
-        boolean admitted = account.open(REQUEST_BYTES + size(headers));
-        ctx.channel().eventLoop().register(request);
-        if (!admitted || !requests.accept(request)) {
-            handler.resetStream(ctx, stream.id(), Http2Error.REFUSED_STREAM.code(), ctx.newPromise());
-            return;
-        }
-        request.receive(message);
+        request.begin(message, size(headers), requests);
         if (endOfStream) {
-            account.awaitNothing();
-            request.receive(LastHttpContent.EMPTY_LAST_CONTENT);
+            request.receiveBody(Unpooled.EMPTY_BUFFER, true);
         }
     }
 
@@ -103,13 +87,7 @@ final class HttpStreams {
         if (request == null) {
             return false;
         }
-        ByteBuf content = data.retainedSlice();
-        if (endOfStream) {
-            request.account().awaitNothing();
-            request.receive(new DefaultLastHttpContent(content));
-        } else {
-            request.receive(new DefaultHttpContent(content));
-        }
+        request.receiveBody(data.retainedSlice(), endOfStream);
         return true;
     }
 
@@ -130,5 +108,29 @@ final class HttpStreams {
     private RequestChannel find(int streamId) {
         Http2Stream stream = handler.connection().stream(streamId);
         return stream == null ? null : stream.getProperty(requestKey);
+    }
+
+    private record LibraryStream(ChannelHandlerContext context, Http2ConnectionHandler handler, Http2Stream stream)
+            implements RequestStream {
+
+        @Override
+        public void sendHeaders(Http2Headers headers, boolean last, ChannelPromise sent) {
+            handler.encoder().writeHeaders(context, stream.id(), headers, 0, last, sent);
+            handler.flush(context);
+        }
+
+        @Override
+        public void sendData(ByteBuf data, boolean last, ChannelPromise sent) {
+            handler.encoder().writeData(context, stream.id(), data, 0, last, sent);
+            handler.flush(context);
+        }
+
+        @Override
+        public void reset(long errorCode) {
+            if (stream.state() != Http2Stream.State.CLOSED) {
+                handler.resetStream(context, stream.id(), errorCode, context.newPromise());
+                handler.flush(context);
+            }
+        }
     }
 }

@@ -1,26 +1,31 @@
 package io.kvorum.transport.grpc.connection;
 
 import io.kvorum.transport.netty.CallAccount;
+import io.kvorum.transport.netty.HttpRequests;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.AbstractChannel;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.HttpConversionUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,7 +33,7 @@ import java.util.concurrent.TimeUnit;
  * does not let out stays in this channel's buffer, so that whoever writes sees by its writability whether the client keeps up. On
  * the event loop of the connection.
  */
-final class RequestChannel extends AbstractChannel {
+public final class RequestChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
     /** After an early answer the rest of the request is dropped; some clients hang if their stream is reset at once. */
@@ -36,38 +41,69 @@ final class RequestChannel extends AbstractChannel {
 
     private static final long DROPPED_BYTES_MAX = 256L << 20;
 
+    /** What a request costs at least: its objects and ours. Its body and answer are for the server of requests to count. */
+    private static final int REQUEST_BYTES = 8 * 1024;
+
     private final ChannelConfig config = new DefaultChannelConfig(this);
-    private final ChannelHandlerContext connection;
-    private final Http2ConnectionHandler handler;
-    private final Http2Stream stream;
+    private final RequestStream stream;
     private final CallAccount account;
     private boolean open = true;
     private boolean answered;
     private boolean sending;
     private boolean writing;
+    private boolean ended;
     private long dropped;
+    private Future<?> lateReset;
 
     /** @param account of what the request costs until its stream is over */
-    RequestChannel(
-            ChannelHandlerContext connection, Http2ConnectionHandler handler, Http2Stream stream, CallAccount account) {
-        super(connection.channel());
-        this.connection = connection;
-        this.handler = handler;
+    public RequestChannel(Channel connection, RequestStream stream, CallAccount account) {
+        super(connection);
         this.stream = stream;
         this.account = account;
     }
 
-    CallAccount account() {
-        return account;
+    /** Whether a request of this content type is left to gRPC (H2). */
+    public static boolean isForGrpc(String contentType) {
+        return contentType.contains("application/grpc");
+    }
+
+    /** Hands the request to its server, or refuses the stream if there is no server or no memory. */
+    public void begin(HttpRequest head, int headerBytes, HttpRequests requests) {
+        // One request to a stream: what ends after it is the stream, not the connection.
+        HttpUtil.setKeepAlive(head, false);
+        parent().eventLoop().register(this);
+        // A connection of HTTP/1 has one request at a time; here as many may come as there is memory for.
+        if (account.open(REQUEST_BYTES + headerBytes) && requests.accept(this)) {
+            receive(head);
+        } else {
+            reset(Http2Error.REFUSED_STREAM);
+        }
+    }
+
+    /** Takes a part of the request's body, and releases it. */
+    public void receiveBody(ByteBuf part, boolean last) {
+        if (last) {
+            account.awaitNothing();
+        }
+        receive(last ? new DefaultLastHttpContent(part) : new DefaultHttpContent(part));
+    }
+
+    /** The stream is closed in both directions, or was reset. */
+    public void end() {
+        ended = true;
+        if (lateReset != null) {
+            lateReset.cancel(false);
+        }
+        close();
+        account.end();
     }
 
     /** Whether the whole answer was sent, as far as the client takes it. */
-    boolean isAnswered() {
+    public boolean isAnswered() {
         return answered;
     }
 
-    /** A part of the request, or all of it. */
-    void receive(HttpObject message) {
+    private void receive(HttpObject message) {
         if (open) {
             pipeline().fireChannelRead(message);
             pipeline().fireChannelReadComplete();
@@ -88,7 +124,7 @@ final class RequestChannel extends AbstractChannel {
         writing = true;
         for (Object message = buffer.current(); message != null && !sending; message = buffer.current()) {
             sending = true;
-            send(message).addListener(sent -> {
+            send(message, parent().newPromise().addListener(sent -> {
                 sending = false;
                 if (sent.isSuccess()) {
                     buffer.remove();
@@ -98,35 +134,31 @@ final class RequestChannel extends AbstractChannel {
                 if (!writing) {
                     unsafe().flush();
                 }
-            });
-            handler.flush(connection);
+            }));
         }
         writing = false;
     }
 
-    private ChannelFuture send(Object message) {
+    private void send(Object message, ChannelPromise sent) {
         boolean informational = message instanceof HttpResponse response
                 && response.status().codeClass() == HttpStatusClass.INFORMATIONAL;
         boolean last = message instanceof LastHttpContent && !informational;
         boolean empty =
                 !(message instanceof HttpContent content) || !content.content().isReadable();
         answered |= last;
-        ChannelFuture sent = null;
         if (message instanceof HttpResponse response) {
-            sent = handler.encoder()
-                    .writeHeaders(
-                            connection,
-                            stream.id(),
-                            HttpConversionUtil.toHttp2Headers(response, false),
-                            0,
-                            last && empty,
-                            connection.newPromise());
+            Http2Headers headers = HttpConversionUtil.toHttp2Headers(response, false);
+            if (empty) {
+                stream.sendHeaders(headers, last, sent);
+                return;
+            }
+            // With its own reference: a stream that ends meanwhile releases the message.
+            ByteBuf body = ((HttpContent) message).content().retain();
+            stream.sendHeaders(headers, false, parent().newPromise());
+            stream.sendData(body, last, sent);
+        } else {
+            stream.sendData(((HttpContent) message).content().retain(), last, sent);
         }
-        if (message instanceof HttpContent content && (!empty || sent == null)) {
-            sent = handler.encoder()
-                    .writeData(connection, stream.id(), content.content().retain(), 0, last, connection.newPromise());
-        }
-        return sent;
     }
 
     @Override
@@ -135,18 +167,15 @@ final class RequestChannel extends AbstractChannel {
             return;
         }
         open = false;
-        if (answered && stream.state() != Http2Stream.State.CLOSED) {
-            connection.executor().schedule(() -> reset(Http2Error.NO_ERROR), DROPPED_SECONDS_MAX, TimeUnit.SECONDS);
+        if (answered && !ended) {
+            lateReset = eventLoop().schedule(() -> reset(Http2Error.NO_ERROR), DROPPED_SECONDS_MAX, TimeUnit.SECONDS);
         } else {
             reset(Http2Error.INTERNAL_ERROR);
         }
     }
 
     private void reset(Http2Error reason) {
-        if (stream.state() != Http2Stream.State.CLOSED) {
-            handler.resetStream(connection, stream.id(), reason.code(), connection.newPromise());
-            handler.flush(connection);
-        }
+        stream.reset(reason.code());
     }
 
     @Override

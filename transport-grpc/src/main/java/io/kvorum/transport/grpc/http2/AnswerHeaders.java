@@ -4,6 +4,7 @@ import io.kvorum.api.error.StatusCode;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +70,8 @@ final class AnswerHeaders {
     }
 
     private static void text(ByteArrayOutputStream block, String text) {
-        byte[] ascii = text.getBytes(StandardCharsets.US_ASCII);
-        int rest = ascii.length;
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        int rest = bytes.length;
         if (rest < 0x7f) {
             block.write(rest);
         } else {
@@ -80,7 +81,7 @@ final class AnswerHeaders {
             }
             block.write(rest);
         }
-        block.writeBytes(ascii);
+        block.writeBytes(bytes);
     }
 
     /** The client says how much it remembers at most. */
@@ -126,6 +127,15 @@ final class AnswerHeaders {
         add(block, FORGOTTEN, ":status", Integer.toString(refusal.httpStatus()));
         add(block, FORGOTTEN, "grpc-status", Integer.toString(refusal.code().number()));
         add(block, FORGOTTEN, "grpc-message", escaped(refusal.text()));
+        return complete(block.toByteArray(), false);
+    }
+
+    /** Those of an {@link HttpStream}. */
+    byte[] of(Iterable<Map.Entry<CharSequence, CharSequence>> headers) {
+        ByteArrayOutputStream block = new ByteArrayOutputStream();
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            add(block, FORGOTTEN, header.getKey().toString(), header.getValue().toString());
+        }
         return complete(block.toByteArray(), false);
     }
 

@@ -1,12 +1,14 @@
 package io.kvorum.transport.grpc.http2;
 
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.MemoryBudget;
 import java.time.Duration;
 
 /**
  * The bounds of a connection.
  *
  * @param clock times are readings of it
+ * @param memory for all clients together
  * @param headerBytesMax of one call
  * @param streamsMax calls under way
  * @param resetsMax streams that a client resets within {@code resetsTime}
@@ -17,6 +19,7 @@ import java.time.Duration;
  */
 public record ConnectionRules(
         Clock clock,
+        MemoryBudget memory,
         int headerBytesMax,
         int streamsMax,
         int resetsMax,

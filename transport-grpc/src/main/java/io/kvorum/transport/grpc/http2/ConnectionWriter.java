@@ -24,7 +24,7 @@ final class ConnectionWriter {
     private final FrameOutput output;
 
     /** Streams with messages that wait for the connection, in turn. */
-    private final Set<GrpcStream<?, ?>> waiting = new LinkedHashSet<>();
+    private final Set<ServedStream> waiting = new LinkedHashSet<>();
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean tasksAnnounced = new AtomicBoolean();
@@ -32,7 +32,7 @@ final class ConnectionWriter {
     private final Runnable flushAnnounced = this::flush;
 
     /** Calls whose end was written and has not left. */
-    private List<GrpcStream<?, ?>> ended = new ArrayList<>(4);
+    private List<ServedStream> ended = new ArrayList<>(4);
 
     private long window = Frames.USUAL_WINDOW;
     private boolean answered;
@@ -89,18 +89,18 @@ final class ConnectionWriter {
         if (ended.isEmpty()) {
             return;
         }
-        List<GrpcStream<?, ?>> left = ended;
+        List<ServedStream> left = ended;
         // Another list, as the end of a call frees memory, which may let further calls end.
         ended = new ArrayList<>(4);
         if (sent.isDone()) {
-            left.forEach(GrpcStream::complete);
+            left.forEach(ServedStream::complete);
         } else {
-            sent.addListener(done -> left.forEach(GrpcStream::complete));
+            sent.addListener(done -> left.forEach(ServedStream::complete));
         }
     }
 
     /** The end of a call was written. */
-    void ended(GrpcStream<?, ?> stream) {
+    void ended(ServedStream stream) {
         ended.add(stream);
     }
 
@@ -142,13 +142,13 @@ final class ConnectionWriter {
     }
 
     /** A stream has messages that could not leave at once. */
-    void queue(GrpcStream<?, ?> stream) {
+    void queue(ServedStream stream) {
         waiting.add(stream);
         resume();
     }
 
     /** A call is over. It leaves the queue now, as its turn never comes if the client's window stays closed. */
-    void forget(GrpcStream<?, ?> stream) {
+    void forget(ServedStream stream) {
         if (!waiting.isEmpty()) {
             waiting.remove(stream);
         }
@@ -162,7 +162,7 @@ final class ConnectionWriter {
         resuming = true;
         try {
             while (window > 0 && !waiting.isEmpty() && channel.isWritable()) {
-                GrpcStream<?, ?> next = waiting.iterator().next();
+                ServedStream next = waiting.iterator().next();
                 waiting.remove(next);
                 int sent = next.sendFrame((int) Math.min(window, Frames.USUAL_FRAME));
                 window -= sent;
@@ -182,7 +182,7 @@ final class ConnectionWriter {
 
     /** The connection is there no more, and nothing will leave. */
     void gone() {
-        ended.forEach(GrpcStream::complete);
+        ended.forEach(ServedStream::complete);
         ended.clear();
         waiting.clear();
     }

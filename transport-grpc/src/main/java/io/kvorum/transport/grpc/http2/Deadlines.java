@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * before. On the event loop.
  */
 final class Deadlines {
-    private final Collection<GrpcStream<?, ?>> streams;
+    private final Collection<ServedStream> streams;
     private final EventLoop loop;
     private final Clock clock;
     private @Nullable Future<?> nextLook;
     private long nextLookAt;
 
-    Deadlines(Collection<GrpcStream<?, ?>> streams, EventLoop loop, Clock clock) {
+    Deadlines(Collection<ServedStream> streams, EventLoop loop, Clock clock) {
         this.streams = streams;
         this.loop = loop;
         this.clock = clock;
@@ -45,8 +45,8 @@ final class Deadlines {
     private void look() {
         nextLook = null;
         long now = clock.nanoseconds();
-        for (GrpcStream<?, ?> stream : List.copyOf(streams)) {
-            if (stream.remainingNanos() != Exchange.UNLIMITED) {
+        for (ServedStream open : List.copyOf(streams)) {
+            if (open instanceof GrpcStream<?, ?> stream && stream.remainingNanos() != Exchange.UNLIMITED) {
                 long left = stream.deadlineNanos() - now;
                 if (left <= 0) {
                     stream.expire();

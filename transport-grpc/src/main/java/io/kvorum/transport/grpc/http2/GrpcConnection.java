@@ -7,6 +7,7 @@ import io.kvorum.transport.grpc.connection.CallConnection;
 import io.kvorum.transport.grpc.connection.PeerName;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.grpc.wire.ServedMethod;
+import io.kvorum.transport.netty.CallAccount;
 import io.kvorum.transport.netty.ConnectionMemory;
 import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBufAllocator;
@@ -17,6 +18,7 @@ import io.netty.util.collection.IntObjectMap;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A client's connection: its streams, and what they share. On its event loop. */
@@ -34,7 +36,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     private final ServedCalls calls;
     private final ConnectionRules rules;
     private final ConnectionMemory memory;
-    private final List<X509Certificate> certificateChain;
+    private final ConnectionSecurity security;
     private final HeaderReader headerReader;
     private final AnswerHeaders answerHeaders = new AnswerHeaders();
     private final Misuse misuse;
@@ -42,7 +44,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     private final KeepAlive keepAlive;
     private final ConnectionWriter writer;
     private final Deadlines deadlines;
-    private final IntObjectMap<GrpcStream<?, ?>> streams = new IntObjectHashMap<>(4);
+    private final IntObjectMap<ServedStream> streams = new IntObjectHashMap<>(4);
     private @Nullable CallArrival begun;
 
     /** Headers of the last call; the next one mostly has the same. */
@@ -65,7 +67,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
         this.calls = calls;
         this.rules = rules;
         this.memory = ConnectionMemory.of(channel);
-        this.certificateChain = ConnectionSecurity.of(channel).certificateChain();
+        this.security = ConnectionSecurity.of(channel);
         this.headerReader = new HeaderReader(rules.headerBytesMax());
         this.misuse = new Misuse(memory, rules.resetsMax(), rules.resetsTime());
         this.pings = new PingRules(rules.pingDistance());
@@ -112,7 +114,11 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
 
     @Override
     public List<X509Certificate> certificateChain() {
-        return certificateChain;
+        return security.certificateChain();
+    }
+
+    boolean isEncrypted() {
+        return security.encrypted();
     }
 
     @Override
@@ -146,7 +152,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
         RequestHeaders headers = headerReader.read(bytes, from, to);
         expectGreeting();
         if (id <= lastId) {
-            GrpcStream<?, ?> stream = streams.get(id);
+            ServedStream stream = streams.get(id);
             if (stream == null) {
                 misuse.idle();
             } else if (last) {
@@ -173,6 +179,10 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
 
     private void open(int id, RequestHeaders headers, boolean last) {
         if (headers != lastHeaders) {
+            if (isEncrypted() && calls.isForHttp(headers)) {
+                openHttp(id, headers, last);
+                return;
+            }
             Refusal refusal = calls.refusal(headers);
             if (refusal != null) {
                 refuse(id, refusal, last);
@@ -199,6 +209,23 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
             int id, ServedMethod<Q, A> method, RequestHeaders headers, long timeout) {
         long deadline = timeout == Exchange.UNLIMITED ? timeout : deadlines.add(timeout);
         return new GrpcStream<>(id, this, method, headers, timeout, deadline, streamWindow);
+    }
+
+    private void openHttp(int id, RequestHeaders headers, boolean last) {
+        Optional<HttpHead> head = HttpHead.of(id, headers);
+        if (head.isEmpty()) {
+            misuse.wasted();
+            reset(id, Http2Error.PROTOCOL_ERROR);
+            return;
+        }
+        misuse.called();
+        HttpStream stream =
+                new HttpStream(id, this, streamWindow, head.get(), channel, new CallAccount(rules.memory(), memory));
+        streams.put(id, stream);
+        stream.begin(calls.httpRequests());
+        if (last) {
+            stream.halfClose();
+        }
     }
 
     private void refuse(int id, Refusal refusal, boolean last) {
@@ -247,9 +274,9 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
             case Frames.RESET -> {
                 expect(length == 4 && stream != 0 && stream <= lastId);
                 misuse.reset(rules.clock().nanoseconds());
-                GrpcStream<?, ?> given = streams.get(stream);
+                ServedStream given = streams.get(stream);
                 if (given != null) {
-                    given.cancel(false);
+                    given.cancel();
                 }
             }
             case Frames.SETTINGS -> {
@@ -295,7 +322,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
             returnWindow(0, unreturned);
             unreturned = 0;
         }
-        GrpcStream<?, ?> stream = streams.get(id);
+        ServedStream stream = streams.get(id);
         if (stream != null) {
             stream.receive(bytes, begin, end, length, last);
         }
@@ -314,10 +341,10 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
             }
             return;
         }
-        GrpcStream<?, ?> stream = streams.get(id);
+        ServedStream stream = streams.get(id);
         if (stream != null && (gain == 0 || !stream.widen(gain))) {
             reset(id, gain == 0 ? Http2Error.PROTOCOL_ERROR : Http2Error.FLOW_CONTROL_ERROR);
-            stream.cancel(false);
+            stream.cancel();
         }
     }
 
@@ -334,7 +361,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
                     }
                     long gain = (long) value - streamWindow;
                     streamWindow = value;
-                    for (GrpcStream<?, ?> stream : List.copyOf(streams.values())) {
+                    for (ServedStream stream : List.copyOf(streams.values())) {
                         stream.widen(gain);
                     }
                 }
@@ -368,7 +395,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     }
 
     /** A call is over. */
-    void forget(GrpcStream<?, ?> stream) {
+    void forget(ServedStream stream) {
         streams.remove(stream.id);
         writer.forget(stream);
         closeIfLeft();
@@ -414,8 +441,8 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
         closed = true;
         keepAlive.end();
         deadlines.end();
-        for (GrpcStream<?, ?> stream : List.copyOf(streams.values())) {
-            stream.cancel(false);
+        for (ServedStream stream : List.copyOf(streams.values())) {
+            stream.cancel();
         }
         writer.gone();
     }

@@ -1,6 +1,7 @@
 package io.kvorum.transport.grpc.http2;
 
 import io.kvorum.transport.grpc.wire.ServedMethod;
+import io.kvorum.transport.netty.HttpRequests;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** The connections of clients that speak gRPC. Any thread. */
+/** The connections of clients that speak HTTP/2. Any thread. */
 public final class GrpcConnections {
     private final ConnectionRules rules;
     private final ServedCalls calls;
@@ -20,8 +21,8 @@ public final class GrpcConnections {
 
     private volatile boolean stopping;
 
-    public GrpcConnections(List<ServedMethod<?, ?>> methods, ConnectionRules rules) {
-        this.calls = new ServedCalls(methods);
+    public GrpcConnections(List<ServedMethod<?, ?>> methods, HttpRequests httpRequests, ConnectionRules rules) {
+        this.calls = new ServedCalls(methods, httpRequests);
         this.rules = rules;
     }
 

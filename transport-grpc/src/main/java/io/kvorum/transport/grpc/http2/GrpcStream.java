@@ -18,13 +18,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One call. What is sent may come from any thread; all else is on the event loop. */
-final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, BooleanSupplier {
+final class GrpcStream<Q extends MessageLite, A> extends ServedStream implements Exchange<A>, BooleanSupplier {
     /** A producer is asked to wait while so much has not left. */
     private static final int READY_BYTES = 32 * 1024;
 
-    final int id;
-    private final GrpcConnection connection;
-    private final ConnectionWriter writer;
     private final ServedMethod<Q, A> method;
     private final RequestHeaders headers;
     private final long timeoutNanos;
@@ -43,12 +40,6 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
     private boolean halfClosed;
     private boolean over;
 
-    /** So many bytes the client takes now. */
-    private long window;
-
-    /** Bytes of the stream's own window that the client does not know to be free again. */
-    private int unreturned;
-
     GrpcStream(
             int id,
             GrpcConnection connection,
@@ -57,14 +48,11 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
             long timeoutNanos,
             long deadlineNanos,
             int window) {
-        this.id = id;
-        this.connection = connection;
-        this.writer = connection.writer();
+        super(id, connection, window);
         this.method = method;
         this.headers = headers;
         this.timeoutNanos = timeoutNanos;
         this.deadlineNanos = deadlineNanos;
-        this.window = window;
         this.listener = method.beginning().begin(this);
         this.arrival = connection.begunCall();
         arrival.attach(this);
@@ -95,11 +83,7 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
         return deadlineNanos;
     }
 
-    /**
-     * Takes a part of what the client sends.
-     *
-     * @param windowBytes how much of the stream's window it has taken
-     */
+    @Override
     void receive(byte[] bytes, int from, int end, int windowBytes, boolean last) {
         if (over || halfClosed) {
             return;
@@ -121,11 +105,7 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
         if (last) {
             halfClose();
         } else {
-            unreturned += windowBytes;
-            if (unreturned > GrpcConnection.WINDOW_BYTES / 2) {
-                connection.returnWindow(id, unreturned);
-                unreturned = 0;
-            }
+            returnWindow(windowBytes);
         }
     }
 
@@ -138,6 +118,7 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
         }
     }
 
+    @Override
     void halfClose() {
         if (halfClosed) {
             return;
@@ -212,12 +193,7 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
         writer.queue(this);
     }
 
-    /**
-     * Sends one frame of what waits.
-     *
-     * @param bytesMax of the frame
-     * @return its bytes; 0 if nothing is left, or the client does not want it yet
-     */
+    @Override
     int sendFrame(int bytesMax) {
         int most = (int) Math.min(window, bytesMax);
         if (over || outgoing == null || outgoing.isEmpty() || most <= 0) {
@@ -238,18 +214,9 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
         return bytes;
     }
 
-    /** Whether something waits that the stream's own window has room for. */
+    @Override
     boolean canSend() {
         return window > 0 && outgoing != null && !outgoing.isEmpty();
-    }
-
-    /** The client wants more, or less if its settings have changed; false if this is more than can be. */
-    boolean widen(long gain) {
-        window += gain;
-        if (canSend()) {
-            writer.queue(this);
-        }
-        return window <= Integer.MAX_VALUE;
     }
 
     @Override
@@ -295,13 +262,17 @@ final class GrpcStream<Q extends MessageLite, A> implements Exchange<A>, Boolean
         return over;
     }
 
-    /** The whole answer has left. */
+    @Override
     void complete() {
         listener.onComplete();
     }
 
-    /** The call ends without its whole answer, unless it has ended already. */
-    void cancel(boolean late) {
+    @Override
+    void cancel() {
+        cancel(false);
+    }
+
+    private void cancel(boolean late) {
         if (over) {
             return;
         }

@@ -49,6 +49,10 @@ final class RequestHeaders extends CallHeaders {
         }
     }
 
+    List<HeaderField> fields() {
+        return fields;
+    }
+
     /** Whether messages may be compressed, by gzip then. */
     boolean isCompressed() {
         return encoding != null && encoding.value().equals("gzip");

@@ -1,7 +1,9 @@
 package io.kvorum.transport.grpc.http2;
 
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.transport.grpc.connection.RequestChannel;
 import io.kvorum.transport.grpc.wire.ServedMethod;
+import io.kvorum.transport.netty.HttpRequests;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class ServedCalls {
     private final Map<String, ServedMethod<?, ?>> methods = new HashMap<>();
     private final Set<String> services = new HashSet<>();
+    private final HttpRequests httpRequests;
 
-    ServedCalls(List<ServedMethod<?, ?>> served) {
+    ServedCalls(List<ServedMethod<?, ?>> served, HttpRequests httpRequests) {
+        this.httpRequests = httpRequests;
         for (ServedMethod<?, ?> method : served) {
             methods.put("/" + method.descriptor().getFullMethodName(), method);
             services.add(method.descriptor().getServiceName());
@@ -24,6 +28,16 @@ final class ServedCalls {
     @Nullable
     ServedMethod<?, ?> find(String path) {
         return methods.get(path);
+    }
+
+    HttpRequests httpRequests() {
+        return httpRequests;
+    }
+
+    /** Whether such a request, if it comes over TLS, goes to {@link #httpRequests} (H2). */
+    boolean isForHttp(RequestHeaders headers) {
+        return httpRequests.announced()
+                && (headers.contentType == null || !RequestChannel.isForGrpc(headers.contentType.value()));
     }
 
     /** Why headers begin no call, with the texts of the libraries that etcd and gRPC's clients use; null if they do. */

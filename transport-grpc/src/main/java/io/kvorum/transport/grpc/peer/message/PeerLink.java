@@ -199,7 +199,7 @@ final class PeerLink {
     }
 
     private Duration backOff() {
-        Duration delay = RETRY_FIRST.multipliedBy(1L << Math.min(failures - 1, 10));
+        Duration delay = Duration.ofMillis(RETRY_FIRST.toMillis() << Math.min(failures - 1, 10));
         return delay.compareTo(RETRY_MAX) > 0 ? RETRY_MAX : delay;
     }
 

@@ -1,0 +1,41 @@
+package io.kvorum.transport.grpc.http2;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.HttpConversionUtil;
+import io.netty.util.AsciiString;
+import java.util.Optional;
+
+/**
+ * The headers of an {@link HttpStream}, as the server of HTTP requests wants them.
+ *
+ * @param bytes size of the headers
+ * @param contentLength negative if the client names none
+ */
+record HttpHead(HttpRequest request, int bytes, long contentLength) {
+
+    /** Empty if the request is malformed (RFC 9113, section 8.1.1). */
+    static Optional<HttpHead> of(int stream, RequestHeaders headers) {
+        try {
+            Http2Headers checked = new DefaultHttp2Headers();
+            for (HeaderField field : headers.fields()) {
+                checked.add(AsciiString.of(field.name()), AsciiString.of(field.value()));
+            }
+            long length =
+                    HttpUtil.normalizeAndGetContentLength(checked.getAll(HttpHeaderNames.CONTENT_LENGTH), false, false);
+            return Optional.of(
+                    new HttpHead(HttpConversionUtil.toHttpRequest(stream, checked, true), headers.size(), length));
+        } catch (Http2Exception | RuntimeException malformed) { // Netty reports a missing path as a null pointer.
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a body of so many bytes, whole or so far, fits the length that the client has named. */
+    boolean allowsBody(long received, boolean whole) {
+        return contentLength < 0 || (whole ? received == contentLength : received <= contentLength);
+    }
+}

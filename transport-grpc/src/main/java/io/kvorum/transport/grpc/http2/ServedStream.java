@@ -1,0 +1,67 @@
+package io.kvorum.transport.grpc.http2;
+
+/** A stream as its connection sees it, with its two windows. On the event loop. */
+abstract sealed class ServedStream permits GrpcStream, HttpStream {
+
+    final int id;
+    final GrpcConnection connection;
+    final ConnectionWriter writer;
+
+    /** So many bytes the client takes now. */
+    long window;
+
+    /** Bytes of the stream's own window that the client does not know to be free again. */
+    private int unreturned;
+
+    ServedStream(int id, GrpcConnection connection, int window) {
+        this.id = id;
+        this.connection = connection;
+        this.writer = connection.writer();
+        this.window = window;
+    }
+
+    /**
+     * Takes a part of what the client sends.
+     *
+     * @param windowBytes how much of the stream's window it has taken
+     */
+    abstract void receive(byte[] bytes, int from, int end, int windowBytes, boolean last);
+
+    /** The client has sent all. */
+    abstract void halfClose();
+
+    /** Whether something waits that the stream's own window has room for. */
+    abstract boolean canSend();
+
+    /**
+     * Sends one frame of what waits.
+     *
+     * @param bytesMax of the frame
+     * @return its bytes; 0 if nothing is left, or the client does not want it yet
+     */
+    abstract int sendFrame(int bytesMax);
+
+    /** The whole answer has left. */
+    abstract void complete();
+
+    /** The stream ends without its whole answer, unless it has ended already. */
+    abstract void cancel();
+
+    /** The client wants more, or less if its settings have changed; false if this is more than can be. */
+    final boolean widen(long gain) {
+        window += gain;
+        if (canSend()) {
+            writer.queue(this);
+        }
+        return window <= Integer.MAX_VALUE;
+    }
+
+    /** Lets the client send as much again. */
+    final void returnWindow(int bytes) {
+        unreturned += bytes;
+        if (unreturned > GrpcConnection.WINDOW_BYTES / 2) {
+            connection.returnWindow(id, unreturned);
+            unreturned = 0;
+        }
+    }
+}

@@ -37,8 +37,6 @@ final class Mirror {
     private final long revision;
     private final long most;
     private final AtomicLong total = new AtomicLong();
-    private final List<RequestOp> changes = new ArrayList<>();
-    private long changedAt;
 
     Mirror(Server from, Server to, CommandLine line, Invocation invocation) {
         this.from = from;
@@ -59,15 +57,7 @@ final class Mirror {
         reporting.start();
         long copied = revision > 0 ? revision : copy();
         ByteString first = prefix.isEmpty() ? Ranges.NO_END : prefix;
-        KeyChanges.inAnswers(from, first, Ranges.prefixEnd(prefix), copied + 1, events -> {
-            // After a lost connection to the destination the same events come again: drop what is left of them.
-            changes.clear();
-            changedAt = 0;
-            for (Event event : events) {
-                follow(event);
-            }
-            send();
-        });
+        KeyChanges.inAnswers(from, first, Ranges.prefixEnd(prefix), copied + 1, this::follow);
     }
 
     private void report() {
@@ -119,23 +109,33 @@ final class Mirror {
         return newPrefix.concat(key.substring(prefix.size()));
     }
 
-    private void follow(Event event) {
-        KeyValue row = event.getKv();
-        if (row.getModRevision() > changedAt || changes.size() >= most) {
-            send();
+    /** One transaction for each revision, or several if it is too large. */
+    private void follow(List<Event> events) {
+        List<RequestOp> changes = new ArrayList<>();
+        long changedAt = 0;
+        for (Event event : events) {
+            if (event.getKv().getModRevision() > changedAt || changes.size() >= most) {
+                send(changes);
+            }
+            changedAt = event.getKv().getModRevision();
+            changes.add(change(event));
+            total.incrementAndGet();
         }
-        changedAt = row.getModRevision();
+        send(changes);
+    }
+
+    private RequestOp change(Event event) {
+        KeyValue row = event.getKv();
         RequestOp.Builder change = RequestOp.newBuilder();
         if (event.getType() == EventType.PUT) {
             change.setRequestPut(put(row));
         } else {
             change.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(renamed(row.getKey())));
         }
-        changes.add(change.build());
-        total.incrementAndGet();
+        return change.build();
     }
 
-    private void send() {
+    private void send(List<RequestOp> changes) {
         if (!changes.isEmpty()) {
             to.call(
                     "etcdserverpb.KV/Txn",

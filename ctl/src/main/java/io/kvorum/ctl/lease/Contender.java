@@ -21,9 +21,11 @@ import io.kvorum.api.etcdserverpb.TxnResponse;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.ctl.output.RangeView;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.KeyChanges;
+import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.text.Ranges;
 import io.kvorum.ctl.text.Text;
 import java.util.concurrent.CountDownLatch;
@@ -148,8 +150,15 @@ final class Contender {
         return Failure.ERROR;
     }
 
-    /** Returns when the lease has ended. */
-    void awaitExpiry() {
+    /** Prints its key, and returns when its lease has ended. A signal gives the place up and ends the program. */
+    void hold(RangeResponse own, Session session, Invocation invocation) {
+        // Before the key is printed: a script may send its signal as soon as it reads it.
+        invocation.process().onInterrupt(() -> {
+            leave();
+            return 0;
+        });
+        session.print(new RangeView(own, false));
+        invocation.out().flush();
         try {
             expired.await();
         } catch (InterruptedException interrupted) {

@@ -60,14 +60,7 @@ public final class Elect implements Action {
         Contender self = Contender.enter(session.server(), name, SECONDS, proposal);
         invocation.process().onInterrupt(() -> Contender.giveUp(self, invocation));
         self.awaitTurn();
-        // Before the key is printed: a script may send its signal as soon as it reads it.
-        invocation.process().onInterrupt(() -> {
-            self.leave();
-            return 0;
-        });
-        session.print(new RangeView(self.own(), false));
-        invocation.out().flush();
-        self.awaitExpiry();
+        self.hold(self.own(), session, invocation);
         throw new Failure(Failure.ERROR, "elect: session expired");
     }
 

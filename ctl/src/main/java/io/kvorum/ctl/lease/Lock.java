@@ -9,7 +9,6 @@ import io.kvorum.ctl.cli.CommandLine;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Flag;
 import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.output.RangeView;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.session.StartedProgram;
@@ -49,25 +48,13 @@ public final class Lock implements Action {
                 throw new Failure(Failure.ERROR, "mutex: session is expired");
             }
             if (program.isEmpty()) {
-                hold(self, own, session, invocation);
-            } else {
-                run(program, self, acquired.getRevision(), invocation);
+                self.hold(own, session, invocation);
+                throw new Failure(Failure.ERROR, "session expired");
             }
+            run(program, self, acquired.getRevision(), invocation);
         } catch (ServerFailure refused) {
             throw Session.failure(Failure.ERROR, refused);
         }
-    }
-
-    private static void hold(Contender self, RangeResponse own, Session session, Invocation invocation) {
-        // Before the key is printed: a script may send its signal as soon as it reads it.
-        invocation.process().onInterrupt(() -> {
-            self.leave();
-            return 0;
-        });
-        session.print(new RangeView(own, false));
-        invocation.out().flush();
-        self.awaitExpiry();
-        throw new Failure(Failure.ERROR, "session expired");
     }
 
     private static void run(List<String> program, Contender self, long revision, Invocation invocation) {

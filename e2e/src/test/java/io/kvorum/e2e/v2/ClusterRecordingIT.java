@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What curl got from three members of etcd 3.4.23 with their v2 API, asked of three members of Kvorum. */
 final class ClusterRecordingIT {
     private static final Pattern MEMBERS = Pattern.compile("(?<=\\{\"members\":\\[\\{).*(?=}]})");
-    private static final Pattern MACHINES = Pattern.compile("(?m)^http://\\S+(, http://\\S+)+$");
+
     private static final Pattern RATES = Pattern.compile(",\"(recv|send)(PkgRate|BandwidthRate)\":\\d+");
 
     @TempDir
@@ -117,7 +118,14 @@ final class ClusterRecordingIT {
                 .stands("AppendRequestCnt\":0", "AppendRequestCnt\":<NUM>")
                 .stands("Index: 8\n", "Index: 4\n")
                 .stands("Index: 11\n", "Index: 4\n")
-                .stands("ndex\":8", "ndex\":4");
+                .stands("ndex\":8", "ndex\":4")
+                // Machines come in the order of their URLs, and ports need not ascend here.
+                .stands(
+                        "http://127.0.0.1:13379, http://127.0.0.1:14379, http://127.0.0.1:15379",
+                        IntStream.rangeClosed(1, 3)
+                                .mapToObj(i -> cluster.member(i).endpoint())
+                                .sorted()
+                                .collect(Collectors.joining(", ")));
         for (int i = 1; i <= 3; i++) {
             ClusterMember member = cluster.member(i);
             recording
@@ -151,14 +159,11 @@ final class ClusterRecordingIT {
         }
     }
 
-    /** Members come in the order of their ids, machines in that of their ports; rates depend on the second. */
+    /** Members come in the order of their ids; rates depend on the second. */
     private static UnaryOperator<String> ordersAside() {
         UnaryOperator<String> headers = HttpRecording.headersInOrder();
         return text -> {
-            String sorted = MACHINES.matcher(headers.apply(text))
-                    .replaceAll(list ->
-                            Arrays.stream(list.group().split(", ")).sorted().collect(Collectors.joining(", ")));
-            Matcher members = MEMBERS.matcher(RATES.matcher(sorted).replaceAll(""));
+            Matcher members = MEMBERS.matcher(RATES.matcher(headers.apply(text)).replaceAll(""));
             return members.replaceAll(list ->
                     Matcher.quoteReplacement(Arrays.stream(list.group().split("},\\{"))
                             .sorted(Comparator.comparing(member -> member.substring(member.indexOf("\"name\""))))

@@ -36,7 +36,7 @@ final class CheckpointSchedule {
      */
     boolean isDue(long intervalBytes, long compactRevision) {
         return !writing
-                && (replayBytes >= Math.max(intervalBytes, 2 * checkpointBytes)
+                && (replayBytes >= Math.max(intervalBytes, checkpointBytes)
                         || (checkpointBytes > 0 && compactRevision != compacted));
     }
 

@@ -51,6 +51,8 @@ public final class Main {
         preset("io.grpc.netty.useCustomAllocator", "false");
         preset("io.netty.allocator.type", "pooled");
         preset("io.netty.allocator.maxOrder", "7");
+        // Its search for leaks would wrap every 128th buffer, which is another kind again, and record a stack for it.
+        preset("io.netty.leakDetection.level", "disabled");
         // Netty's events for Java's flight recorder would load all of that.
         preset("io.netty.jfr.enabled", "false");
         // Chronicle makes formats for dates, for which Java would look through a thousand languages.

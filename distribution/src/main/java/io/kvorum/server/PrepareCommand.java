@@ -2,6 +2,7 @@ package io.kvorum.server;
 
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
+import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.preparation.LibraryJar;
 import io.kvorum.server.preparation.Training;
@@ -16,14 +17,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.LoggerFactory;
 
 /**
  * The steps of {@code kvorum prepare}, which the launcher runs one after the other: {@code prepare jar SERVER MERGED} writes one jar
  * in the place of many, {@code prepare training} starts a member in a temporary directory and uses it, while the JVM notes what it
- * needs to know at the next start. The training takes settings of the server.
+ * needs to know at the next start. {@code prepare basics} does the same without TLS and other members.
+ * Both take settings of the server.
  */
 final class PrepareCommand {
     static final String NAME = "prepare";
+
+    private static final String BASICS = "basics";
+    private static final String TRAINING = "training";
 
     private PrepareCommand() {}
 
@@ -32,8 +38,8 @@ final class PrepareCommand {
         try {
             if (arguments.size() == 3 && arguments.get(0).equals("jar")) {
                 LibraryJar.write(Path.of(arguments.get(1)), Path.of(arguments.get(2)));
-            } else if (!arguments.isEmpty() && arguments.get(0).equals("training")) {
-                train(arguments.subList(1, arguments.size()));
+            } else if (!arguments.isEmpty() && List.of(BASICS, TRAINING).contains(arguments.get(0))) {
+                train(arguments.subList(1, arguments.size()), arguments.get(0).equals(TRAINING));
             } else {
                 throw new ComponentException(
                         "prepare takes no arguments but settings of the server, and needs its launcher");
@@ -44,9 +50,9 @@ final class PrepareCommand {
     }
 
     /** Starts the member as {@link Main} does: what a start does in another way would be new to the JVM at each one. */
-    private static void train(List<String> given) throws IOException, GeneralSecurityException {
+    private static void train(List<String> given, boolean whole) throws IOException, GeneralSecurityException {
         Path directory = Files.createTempDirectory("kvorum-training-");
-        String urls = "http://127.0.0.1:0,https://127.0.0.1:0";
+        String urls = "http://127.0.0.1:0" + (whole ? ",https://127.0.0.1:0" : "");
         Map<String, String> settings = new LinkedHashMap<>(Map.of(
                 "data-dir",
                 directory.resolve("data").toString(),
@@ -55,7 +61,7 @@ final class PrepareCommand {
                 "advertise-client-urls",
                 urls,
                 "auto-tls",
-                "true",
+                String.valueOf(whole),
                 "listen-peer-urls",
                 "http://127.0.0.1:0",
                 "warm-up",
@@ -73,6 +79,21 @@ final class PrepareCommand {
         try (Node member = Main.start(start.configuration(), SystemdNotice.of(Map.of()), started -> {})) {
             Training.run(member.clientUrls().stream().map(URI::create).toList());
         }
+        if (whole && start.configuration().parts().peerTransport().isPresent()) {
+            trainCluster(directory);
+        }
         Kvorum.deleteTree(directory);
+    }
+
+    /** A custom build may lack the default parts, and another program may take a port; what was learnt so far is still of use. */
+    private static void trainCluster(Path directory) {
+        try {
+            ClusterTraining.run(directory);
+        } catch (IOException | ComponentException | ConfigurationException failure) {
+            LoggerFactory.getLogger(PrepareCommand.class)
+                    .atWarn()
+                    .addKeyValue("reason", failure.toString())
+                    .log("starts in a cluster are not prepared");
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.kvorum.api.etcdserverpb.MemberAddRequest;
 import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
@@ -36,6 +37,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -53,6 +56,7 @@ public final class Training {
     private static final int CALLS = 10_000;
 
     private static final int CALLS_BETWEEN = 200;
+    private static final int REPLICATED_CALLS = 500;
 
     /** Then there is a new one, as there will be when clients come. */
     private static final int CALLS_OF_CONNECTION = 1_000;
@@ -81,10 +85,10 @@ public final class Training {
      * @param endpoints of one member, by {@code http} or {@code https}; nobody asks for certificates
      */
     public static void run(List<URI> endpoints) throws IOException, GeneralSecurityException {
-        int count = Runtime.version().feature() >= JAVA_WITH_PROFILES ? CALLS : 0;
+        int count = keepsProfiles() ? CALLS : 0;
         for (URI endpoint : endpoints) {
             if (endpoint.getScheme().equals("https")) {
-                getPages(trustingEverybody(), endpoint);
+                callSecurely(endpoint, count);
             } else {
                 call(endpoint, count, () -> true);
             }
@@ -117,6 +121,42 @@ public final class Training {
                 }
             }
         }
+    }
+
+    private static void callSecurely(URI endpoint, int count) throws IOException, GeneralSecurityException {
+        SocketFactory sockets = trustingEverybody();
+        getPages(sockets, endpoint);
+        try (SSLSocket socket = (SSLSocket) connect(sockets, endpoint)) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"h2"});
+            socket.setSSLParameters(parameters);
+            frequent(new GrpcSocket(socket), Math.max(CALLS_BETWEEN, count / 5));
+        }
+    }
+
+    /** Announces a new voter to the member at {@code endpoint}. */
+    public static void addMember(URI endpoint, String peerUrl) throws IOException {
+        try (GrpcSocket calls = open(endpoint)) {
+            calls.call(
+                    "etcdserverpb.Cluster/MemberAdd",
+                    MemberAddRequest.newBuilder().addPeerURLs(peerUrl).build());
+        }
+    }
+
+    /** Writes and reads one at a time, so that each call makes the members of a cluster exchange messages. */
+    public static void replicate(URI endpoint) throws IOException {
+        int count = keepsProfiles() ? REPLICATED_CALLS : 2;
+        try (GrpcSocket calls = open(endpoint)) {
+            for (int number = 0; number < count; number++) {
+                calls.call("etcdserverpb.KV/Put", put(number));
+                calls.call("etcdserverpb.KV/Range", range(number).build());
+            }
+            frequent(calls, CALLS_BETWEEN);
+        }
+    }
+
+    private static boolean keepsProfiles() {
+        return Runtime.version().feature() >= JAVA_WITH_PROFILES;
     }
 
     private static GrpcSocket open(URI endpoint) throws IOException {
@@ -211,6 +251,7 @@ public final class Training {
     private static Socket connect(SocketFactory sockets, URI endpoint) throws IOException {
         Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), endpoint.getPort());
         socket.setSoTimeout(ANSWER_MILLISECONDS);
+        socket.setTcpNoDelay(true);
         return socket;
     }
 

@@ -46,10 +46,12 @@ final class NodeMetrics implements Metrics {
     }
 
     private MeterFamily family(String name, String help, MeterType type) {
-        if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("not a metric's name: " + name);
-        }
-        MeterFamily family = families.computeIfAbsent(name, absent -> new MeterFamily(name, help, type));
+        MeterFamily family = families.computeIfAbsent(name, absent -> {
+            if (!NAME.matcher(name).matches()) {
+                throw new IllegalArgumentException("not a metric's name: " + name);
+            }
+            return new MeterFamily(name, help, type);
+        });
         if (family.type() != type) {
             throw new IllegalStateException(name + " is a " + family.type() + " already and cannot be a " + type);
         }

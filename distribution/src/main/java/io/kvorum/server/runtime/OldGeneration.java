@@ -10,7 +10,8 @@ import java.util.function.LongSupplier;
 /**
  * Has the serial collector collect the old generation when garbage has gathered there: pages of the storage that were written
  * and left the cache, and arrays of the key index that others have replaced. Up to Java 17 the collector does so by itself whenever
- * that generation has grown; in 25 it enlarges the heap up to its maximum first, whatever is garbage in it.
+ * that generation has grown; in 25 it enlarges the heap up to its maximum first, whatever is garbage in it. Each
+ * collection also resizes the heap, by a {@link HeapRoom}.
  *
  * <p>Other collectors see to it themselves. For a process that belongs to the member: a collection stops all threads.
  */
@@ -29,11 +30,25 @@ public final class OldGeneration {
     private static final long SMALL_KEPT_BYTES_MAX = 256L << 20;
 
     private static final int IDLE_INTERVALS = 5;
+
+    /** After so many idle ones, a member gives back the room that its last load or its warm-up took. */
+    private static final int RESTING_INTERVALS = 12;
+
+    /** The next load pays a collection to get that room back, so it is not given up in each pause. */
+    private static final int INTERVALS_BETWEEN_SHRINKS = 120;
+
+    /** Beyond this that room is a small share, and not worth a collection of its own. */
+    private static final long RESTING_KEPT_BYTES_MAX = 64L << 20;
+
     private static final double IDLE_SHARE = 0.05;
 
     private final LongSupplier busyNanoseconds;
     private long busyThen;
-    private int idle;
+    private long idle;
+    private long leftAtStart = -1;
+    private long usedAtStart;
+    private long sinceShrink = INTERVALS_BETWEEN_SHRINKS;
+    private HeapRoom room = HeapRoom.TIGHT;
 
     /** @param busyNanoseconds how long the member has worked for clients; grows */
     OldGeneration(LongSupplier busyNanoseconds) {
@@ -50,8 +65,9 @@ public final class OldGeneration {
     private void run() {
         try {
             // The beans are loaded when a start is over, and clients have had their first answers.
-            TimeUnit.MILLISECONDS.sleep(IDLE_INTERVALS * INTERVAL_MILLISECONDS);
+            TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLISECONDS);
             Optional<MemoryPoolMXBean> pool = pool();
+
             while (pool.isPresent()) {
                 look(pool.get());
                 TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLISECONDS);
@@ -69,10 +85,50 @@ public final class OldGeneration {
     }
 
     private void look(MemoryPoolMXBean pool) {
-        long kept = pool.getCollectionUsage().getUsed();
-        if (isDue(kept, pool.getUsage().getUsed())) {
+        long used = pool.getUsage().getUsed();
+        long kept = kept(pool.getCollectionUsage().getUsed(), used);
+        boolean due = isDue(kept, used);
+        if (shrinks(kept)) {
+            leave(HeapRoom.TIGHT);
+            System.gc();
+            due = false;
+        }
+        // Always, as on Java 17 a load that comes fills the heap before the next look. After a start, much more than
+        // "kept" may be alive.
+        leave(HeapRoom.forLoad(Math.max(kept, used / 4)));
+        if (due) {
             System.gc();
         }
+    }
+
+    /**
+     * A start that has filled a large heap has filled it with keys, so that counts as kept until the next collection. Not if there was
+     * none yet, as on Java 25: only a collection enlarges the young generation.
+     *
+     * @param left bytes that the last collection left; 0 before the first
+     */
+    long kept(long left, long used) {
+        if (leftAtStart < 0) {
+            leftAtStart = left;
+            usedAtStart = used;
+        }
+        return left > 0 && left == leftAtStart && usedAtStart > SMALL_KEPT_BYTES_MAX ? usedAtStart : left;
+    }
+
+    private void leave(HeapRoom wanted) {
+        if (wanted.percentMin() != room.percentMin()) {
+            room = wanted;
+            wanted.apply();
+        }
+    }
+
+    /** Whether to give all free room back now. Asked once a second, after {@link #isDue}. */
+    boolean shrinks(long kept) {
+        if (++sinceShrink < INTERVALS_BETWEEN_SHRINKS || idle < RESTING_INTERVALS || kept > RESTING_KEPT_BYTES_MAX) {
+            return false;
+        }
+        sinceShrink = 0;
+        return true;
     }
 
     /**
@@ -86,6 +142,7 @@ public final class OldGeneration {
         long busy = busyNanoseconds.getAsLong();
         idle = busy - busyThen < IDLE_SHARE * TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLISECONDS) ? idle + 1 : 0;
         busyThen = busy;
+
         long growth = used - kept;
         if (kept > SMALL_KEPT_BYTES_MAX) {
             return growth > kept;

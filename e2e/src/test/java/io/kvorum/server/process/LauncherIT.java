@@ -97,6 +97,18 @@ final class LauncherIT {
         }
     }
 
+    @Test
+    void theClassesForTlsAndForClustersArePreparedToo() {
+        try (ServerProcess server = ServerProcess.in(directory)) {
+            server.variable("KVORUM_JAVA_OPTS", "-XX:+PrintSharedArchiveAndExit");
+            assertThat(server.run(List.of()).exitStatus()).isZero();
+
+            assertThat(server.log())
+                    .contains(
+                            "io.netty.handler.ssl.SslHandler ", "io.kvorum.transport.grpc.peer.message.InboundBatch ");
+        }
+    }
+
     /** Java 17 takes what it has learnt for this path only, and says nothing when it does not. */
     @Test
     void aServerThatWasMovedHasToBePreparedAgain() throws Exception {

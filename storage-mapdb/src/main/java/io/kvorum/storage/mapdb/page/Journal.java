@@ -19,7 +19,7 @@ public final class Journal implements AutoCloseable {
     private static final int SLOT_SPACING = 4096;
     private static final int SLOT_BYTES = 48;
     private static final long SLOT_MAGIC = 0x4b764a726e6c5331L;
-    private static final int BUFFER_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 18;
 
     private final StoreFile file;
     private final String name;

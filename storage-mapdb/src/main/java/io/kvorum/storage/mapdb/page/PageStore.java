@@ -28,7 +28,7 @@ public final class PageStore implements AutoCloseable {
     public static final String CHECKSUMS = "checksums";
     static final String SIDE = "pinned";
 
-    private static final int BUFFER_PAGES = 256;
+    private static final int BUFFER_PAGES = 64;
     private static final long JOURNAL_BYTES_MIN = 4L << 20;
     private static final int JOURNAL_PER_DATA = 2;
 

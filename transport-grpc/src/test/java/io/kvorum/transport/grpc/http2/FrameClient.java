@@ -58,8 +58,10 @@ final class FrameClient implements AutoCloseable {
     }
 
     byte[] headers(String path, String... more) throws Exception {
-        Http2Headers headers =
-                new DefaultHttp2Headers(false, false, 16).method("POST").scheme("http").path(path);
+        Http2Headers headers = new DefaultHttp2Headers(false, false, 16)
+                .method("POST")
+                .scheme("http")
+                .path(path);
         for (int i = 0; i < more.length; i += 2) {
             headers.add(more[i], more[i + 1]);
         }

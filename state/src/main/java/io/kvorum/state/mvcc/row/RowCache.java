@@ -38,6 +38,9 @@ public final class RowCache {
 
     private static final int PLACES_MAX = 1 << 27;
 
+    /** A larger table is made at once, as a writer would wait too long for it. */
+    private static final int GROWING_PLACES_MAX = 1 << 20;
+
     private static final int TAG_BITS = 8;
     private static final int TAG_MASK = (1 << TAG_BITS) - 1;
 
@@ -56,11 +59,11 @@ public final class RowCache {
 
     /**
      * Where rows lie: generation times {@link #segmentBytes} plus offset, then some bits of the hash, so that a search looks
-     * at few rows; 0 for nowhere.
+     * at few rows; 0 for nowhere. A small table serves the first segment, which is all that many stores ever fill.
      */
-    private final long[] places;
+    private volatile long[] places;
 
-    private final int bucketMask;
+    private final int placesMax;
     private final ReentrantLock writing = new ReentrantLock();
 
     // Guarded by the lock; the generation also read without it, as a hint.
@@ -79,8 +82,8 @@ public final class RowCache {
         this.segmentBytes = (int) Math.min(SEGMENT_BYTES_MAX, ringBytes / SEGMENTS);
         this.segments = new byte[SEGMENTS][];
         this.generations = new long[SEGMENTS];
-        this.places = new long[segmentBytes == 0 ? 0 : count];
-        this.bucketMask = places.length - 1 & -BUCKET_PLACES;
+        this.placesMax = count;
+        this.places = new long[count > GROWING_PLACES_MAX ? count : Math.max(BUCKET_PLACES, count / SEGMENTS)];
         this.offset = segmentBytes;
     }
 
@@ -90,9 +93,10 @@ public final class RowCache {
             return null;
         }
         long hash = hash(main, sub);
-        int bucket = (int) hash & bucketMask;
+        long[] table = places;
+        int bucket = bucket(table, hash);
         for (int i = bucket; i < bucket + BUCKET_PLACES; i++) {
-            long place = (long) LONG.getAcquire(places, i);
+            long place = (long) LONG.getAcquire(table, i);
             byte[] row = place == 0 || ((place ^ tag(hash)) & TAG_MASK) != 0 ? null : copy(place, main, sub);
             if (row != null) {
                 ByteString result = UnsafeByteOperations.unsafeWrap(row);
@@ -108,7 +112,7 @@ public final class RowCache {
     private byte[] copy(long place, long main, int sub) {
         long expected = generationOf(place);
         int segment = (int) (expected % SEGMENTS);
-        int at = (int) ((place >>> TAG_BITS) % segmentBytes);
+        int at = offsetOf(place);
         if ((long) LONG.getAcquire(generations, segment) != expected) {
             return null;
         }
@@ -154,15 +158,38 @@ public final class RowCache {
         long hash = hash(main, sub);
         long place = generation * segmentBytes + offset << TAG_BITS | tag(hash);
         offset += length;
-        int bucket = (int) hash & bucketMask;
+        enter(places, hash, place);
+    }
+
+    private static void enter(long[] table, long hash, long place) {
+        int bucket = bucket(table, hash);
         int oldest = bucket;
         for (int i = bucket; i < bucket + BUCKET_PLACES; i++) {
-            oldest = places[i] < places[oldest] ? i : oldest;
+            oldest = table[i] < table[oldest] ? i : oldest;
         }
-        LONG.setRelease(places, oldest, place);
+        LONG.setRelease(table, oldest, place);
+    }
+
+    private static int bucket(long[] table, long hash) {
+        return (int) hash & (table.length - 1) & -BUCKET_PLACES;
+    }
+
+    private void enlargeTable() {
+        long[] large = new long[placesMax];
+        for (long place : places) {
+            if (place != 0) {
+                byte[] bytes = segments[(int) (generationOf(place) % SEGMENTS)];
+                int at = offsetOf(place);
+                enter(large, hash((long) LONG_IN_BYTES.get(bytes, at), (int) INT_IN_BYTES.get(bytes, at + 8)), place);
+            }
+        }
+        places = large;
     }
 
     private void beginSegment() {
+        if (generation > 0 && places.length < placesMax) {
+            enlargeTable();
+        }
         long next = generation + 1;
         int segment = (int) (next % SEGMENTS);
         if (segments[segment] == null) {
@@ -186,8 +213,9 @@ public final class RowCache {
                 SEGMENT.setRelease(segments, i, (byte[]) null);
             }
             offset = segmentBytes;
-            for (int i = 0; i < places.length; i++) {
-                LONG.setOpaque(places, i, 0L);
+            long[] table = places;
+            for (int i = 0; i < table.length; i++) {
+                LONG.setOpaque(table, i, 0L);
             }
         } finally {
             writing.unlock();
@@ -205,6 +233,10 @@ public final class RowCache {
 
     private long generationOf(long place) {
         return (place >>> TAG_BITS) / segmentBytes;
+    }
+
+    private int offsetOf(long place) {
+        return (int) ((place >>> TAG_BITS) % segmentBytes);
     }
 
     private static long tag(long hash) {

@@ -40,6 +40,22 @@ class RowCacheTest {
     }
 
     @Test
+    void theRowsOfTheFirstSegmentAreStillFoundWhenTheTableHasGrown() {
+        RowCache cache = new RowCache(1_000_000);
+        int rows = 0;
+        cache.put(++rows, 0, ROW);
+        long oneSegment = cache.bytes();
+        while (cache.bytes() == oneSegment) {
+            cache.put(++rows, 0, ROW);
+        }
+        int found = 0;
+        for (int main = 1; main <= rows; main++) {
+            found += ROW.equals(cache.get(main, 0)) ? 1 : 0;
+        }
+        assertThat(found).isEqualTo(rows);
+    }
+
+    @Test
     void rowsThatAreReadStayLongerThanOthers() {
         RowCache cache = new RowCache(1_000_000);
         for (int main = 1; main <= 100; main++) {

@@ -20,6 +20,7 @@ enum Figure {
     P999("p99.9 ms", 2),
     SLOWEST("slowest ms", 0),
     RATE_KEPT("rate during / before", 2),
+    RATE_GROWN("rate / that of the first size", 2),
     P99_GROWN("p99 during / before", 2),
     LONGEST_GAP("longest time without an answer ms", 0),
     RESTART("restart of a member s", 1),

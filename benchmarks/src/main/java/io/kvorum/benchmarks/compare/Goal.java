@@ -31,6 +31,9 @@ import java.util.Locale;
 record Goal(String workload, Figure figure, Sense sense, double bound, boolean compared) {
     private static final int JAVA_WITH_QUICK_STARTS = 25;
 
+    /** Two short measurements of one server differ by about a tenth. */
+    private static final double SAME_RATE = 0.9;
+
     enum Sense {
         AT_LEAST,
         AT_MOST
@@ -43,6 +46,7 @@ record Goal(String workload, Figure figure, Sense sense, double bound, boolean c
      */
     static List<Goal> of(int members, int java) {
         boolean quickStart = java >= JAVA_WITH_QUICK_STARTS;
+        double firstPutCpuSeconds = quickStart ? 0.8 : 1.1;
         return members > 1
                 ? List.of(
                         atMostTimes(1.0, "put1", P50),
@@ -63,11 +67,12 @@ record Goal(String workload, Figure figure, Sense sense, double bound, boolean c
                         atLeastTimes(1.3, "v2-set200", RATE),
                         atLeastTimes(2.0, "v2-get200", RATE),
                         atMost(quickStart ? 1.0 : 1.5, "cold", FIRST_PUT),
-                        atMost(quickStart ? 0.8 : 1.1, "cold", FIRST_PUT_CPU),
+                        atMost(firstPutCpuSeconds, "cold", FIRST_PUT_CPU),
                         atMost(120, "cold", IDLE),
                         atLeastTimes(1.0, "cold", RATE),
                         atMostTimes(3.0, "cold", P99),
                         atMostTimes(3.0, "cold", SLOWEST),
+                        atMost(firstPutCpuSeconds, ColdStart.AT_ONCE, FIRST_PUT_CPU),
                         atLeastTimes(0.8, ColdStart.AT_ONCE, RATE),
                         atMostTimes(4.0, ColdStart.AT_ONCE, P99),
                         atMostTimes(8.0, ColdStart.AT_ONCE, SLOWEST),
@@ -79,6 +84,8 @@ record Goal(String workload, Figure figure, Sense sense, double bound, boolean c
                         atMost(120, Footprint.IDLE, RESIDENT),
                         atMost(230, Footprint.AFTER_PUTS, RESIDENT),
                         atMost(300, Footprint.MANY_KEYS, RESIDENT),
+                        atLeast(SAME_RATE, "put1000, 5,000,000 keys", Figure.RATE_GROWN),
+                        atLeast(SAME_RATE, "put1000, 50,000,000 keys", Figure.RATE_GROWN),
                         atMost(5, "member, 5,000,000 keys", Figure.RESTART),
                         atMost(5, "member, 50,000,000 keys", Figure.RESTART),
                         atMostTimes(1.0, "hashkv", TAKEN),

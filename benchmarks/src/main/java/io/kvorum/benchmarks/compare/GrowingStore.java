@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** A server whose store grows: at each size it is under several loads, is weighed, killed, and stopped. */
 final class GrowingStore implements Trial {
@@ -48,6 +49,7 @@ final class GrowingStore implements Trial {
             fill(server, Workload.rangeFill(), RANGE_KEYS + 1L);
             List<Result> results = new ArrayList<>();
             long stored = 0;
+            double firstRate = 0;
             for (long size : sizes) {
                 long batches = (size - stored + Workload.BATCH_KEYS - 1) / Workload.BATCH_KEYS;
                 Measurement filling = fill(server, Workload.batchFill(stored, size), batches);
@@ -56,7 +58,14 @@ final class GrowingStore implements Trial {
                 results.add(new Result("fill" + keys, told(filling)));
                 results.add(new Result("get1000" + keys, load(server, Workload.bulkGets(1000, 100, size))));
                 results.add(new Result("range10000" + keys, load(server, Workload.ranges(RANGE_KEYS, 8, 4))));
-                results.add(new Result("put1000" + keys, load(server, Workload.puts(1000, 100, PUT_KEYS))));
+                Map<Figure, Double> puts = load(server, Workload.puts(1000, 100, PUT_KEYS));
+                double rate = Objects.requireNonNull(puts.get(Figure.RATE));
+                if (firstRate > 0) {
+                    puts.put(Figure.RATE_GROWN, rate / firstRate);
+                } else {
+                    firstRate = rate;
+                }
+                results.add(new Result("put1000" + keys, puts));
                 results.add(new Result("put1" + keys, load(server, Workload.puts(1, 1, PUT_KEYS))));
                 results.add(new Result("member" + keys, member(server)));
             }

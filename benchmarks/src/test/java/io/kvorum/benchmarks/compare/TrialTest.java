@@ -76,6 +76,12 @@ final class TrialTest {
             }
             assertThat(comparison.figure("member" + keys, "fake", Figure.DISK)).isPresent();
         }
+        double small =
+                comparison.figure("put1000, 1,000 keys", "fake", Figure.RATE).getAsDouble();
+        double large =
+                comparison.figure("put1000, 3,000 keys", "fake", Figure.RATE).getAsDouble();
+        assertThat(comparison.figure("put1000, 3,000 keys", "fake", Figure.RATE_GROWN))
+                .hasValue(large / small);
     }
 
     @Test

@@ -51,6 +51,11 @@ public final class Main {
         preset("io.grpc.netty.useCustomAllocator", "false");
         preset("io.netty.allocator.type", "pooled");
         preset("io.netty.allocator.maxOrder", "7");
+        // Each arena that was ever used keeps such a piece. Netty has two per processor, and the warm-up would use them
+        // all.
+        preset(
+                "io.netty.allocator.numDirectArenas",
+                Integer.toString(Runtime.getRuntime().availableProcessors()));
         // Its search for leaks would wrap every 128th buffer, which is another kind again, and record a stack for it.
         preset("io.netty.leakDetection.level", "disabled");
         // Netty's events for Java's flight recorder would load all of that.

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The steps of {@code kvorum prepare}, which the launcher runs one after the other: {@code prepare jar SERVER MERGED} writes one jar
  * in the place of many, {@code prepare training} starts a member in a temporary directory and uses it, while the JVM notes what it
- * needs to know at the next start. {@code prepare basics} does the same without TLS and other members.
+ * needs to know at the next start. {@code prepare basics} does the same without TLS, the v2 API and other members.
  * Both take settings of the server.
  */
 final class PrepareCommand {
@@ -61,6 +61,8 @@ final class PrepareCommand {
                 "advertise-client-urls",
                 urls,
                 "auto-tls",
+                String.valueOf(whole),
+                "enable-v2",
                 String.valueOf(whole),
                 "listen-peer-urls",
                 "http://127.0.0.1:0",

@@ -36,6 +36,9 @@ final class GrpcSocket implements AutoCloseable {
     /** Begins one that is written out, and known from then on. */
     private static final int TO_BE_LEARNT = 0x40;
 
+    /** A header that is not learnt, {@code grpc-timeout: 20000m}, with its value in the Huffman code as Go's clients send it. */
+    private static final byte[] TIMEOUT = "\0\14grpc-timeout\204\20\0\0\123".getBytes(StandardCharsets.ISO_8859_1);
+
     /** Numbers of {@code :method: POST} and {@code :scheme: http}, which HTTP/2 knows, and of the one that was learnt last. */
     private static final int METHOD_POST = 3;
 
@@ -176,6 +179,10 @@ final class GrpcSocket implements AutoCloseable {
         header(block, "te", "trailers");
         header(block, "user-agent", "grpc");
         header(block, "grpc-accept-encoding", "gzip");
+        // Every other call, as some clients set deadlines and others do not.
+        if (lastStream % 4 == 1) {
+            block.writeBytes(TIMEOUT);
+        }
         if (!token.isEmpty()) {
             header(block, "token", token);
         }

@@ -72,6 +72,8 @@ public final class Training {
             "/v3/kv/put", "{\"key\": \"YQ==\", \"value\": \"Yg==\"}",
             "/v3/kv/range", "{\"key\": \"YQ==\"}",
             "/v3/lease/grant", "{\"TTL\": 60}",
+            "/v2/keys/queue?value=b", "ttl=60",
+            "/v2/keys/queue?recursive=true", "",
             "/version", "",
             "/health", "",
             "/readyz", "",

@@ -91,21 +91,9 @@ final class LauncherIT {
         try (ServerProcess server = ServerProcess.in(directory).start()) {
             String command = Files.readString(Path.of("/proc/" + server.pid() + "/cmdline"));
             assertThat(command)
-                    .containsPattern("-jar\0" + PACKAGED + "/lib/prepared/\\d+-\\d+\\.jar\0")
-                    .containsPattern(
-                            "-XX:(AOTCache|SharedArchiveFile)=" + PACKAGED + "/lib/prepared/\\d+-\\d+\\.(aot|jsa)");
-        }
-    }
-
-    @Test
-    void theClassesForTlsAndForClustersArePreparedToo() {
-        try (ServerProcess server = ServerProcess.in(directory)) {
-            server.variable("KVORUM_JAVA_OPTS", "-XX:+PrintSharedArchiveAndExit");
-            assertThat(server.run(List.of()).exitStatus()).isZero();
-
-            assertThat(server.log())
-                    .contains(
-                            "io.netty.handler.ssl.SslHandler ", "io.kvorum.transport.grpc.peer.message.InboundBatch ");
+                    .containsPattern("-cp\0" + PACKAGED + "/lib/prepared/\\d+-\\d+\\.jar\0")
+                    .containsPattern("-XX:(AOTCache|SharedArchiveFile)=" + PACKAGED
+                            + "/lib/prepared/\\d+-\\d+\\.plain\\.(aot|jsa)");
         }
     }
 

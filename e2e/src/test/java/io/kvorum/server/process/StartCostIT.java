@@ -14,6 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a start takes, as far as it is the same on every machine. Who needs more raises a bound here, and says why. */
 final class StartCostIT {
     private static final int CLASSES_MAX = 7_200;
+
+    /** A JVM with a cache has all classes of the training from the first moment on. */
+    private static final int CACHED_CLASSES_MAX = 8_800;
+
     private static final int THREADS_MAX = 40;
 
     /** Most of it is the log's: a small segment, and a large one that is made ready meanwhile. */
@@ -29,11 +33,8 @@ final class StartCostIT {
         try (ServerProcess server = ServerProcess.in(directory).start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             client.put("key", "value");
-            if (Runtime.version().feature() < JAVA_WITH_CACHE) {
-                // Later ones have all classes of the training from the first moment on.
-                assertThat(Http.metric(server.endpoint(), "jvm_classes_currently_loaded"))
-                        .isLessThan(CLASSES_MAX);
-            }
+            assertThat(Http.metric(server.endpoint(), "jvm_classes_currently_loaded"))
+                    .isLessThan(Runtime.version().feature() < JAVA_WITH_CACHE ? CLASSES_MAX : CACHED_CLASSES_MAX);
             assertThat(Http.metric(server.endpoint(), "jvm_threads_current")).isLessThan(THREADS_MAX);
             assertThat(bytesIn(directory.resolve("default.etcd"))).isLessThan(FILE_BYTES_MAX);
         }

@@ -51,8 +51,7 @@ public final class Main {
         preset("io.grpc.netty.useCustomAllocator", "false");
         preset("io.netty.allocator.type", "pooled");
         preset("io.netty.allocator.maxOrder", "7");
-        // Each arena that was ever used keeps such a piece. Netty has two per processor, and the warm-up would use them
-        // all.
+        // Each arena that was ever used keeps such a piece, and the warm-up would use Netty's two per processor.
         preset(
                 "io.netty.allocator.numDirectArenas",
                 Integer.toString(Runtime.getRuntime().availableProcessors()));

@@ -66,4 +66,17 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <!-- For fetching before the test: libraries of Kvorum's client whose versions Spring Boot decides -->
+    <profile>
+      <id>fetch</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,36 +1,62 @@
 package io.kvorum.server.runtime;
 
+import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** Labels in the order of their names, as they stand between the braces; the text is the identity. */
-record LabelSet(String text) implements Comparable<LabelSet> {
+/**
+ * Labels in the order of their names. A start makes a thousand sets, so their text is written when it is first needed. Any thread.
+ */
+final class LabelSet implements Comparable<LabelSet> {
+    private final String[] pairs;
+
+    /** As it stands between the braces. Threads that race write the same text. */
+    private String text;
+
+    private LabelSet(String[] pairs) {
+        this.pairs = pairs;
+    }
+
     static LabelSet of(String... labels) {
         if (labels.length % 2 != 0) {
             throw new IllegalArgumentException("labels come in pairs of name and value");
         }
         Map<String, String> sorted = new TreeMap<>();
         for (int i = 0; i < labels.length; i += 2) {
-            sorted.put(labels[i], labels[i + 1]);
+            sorted.put(labels[i], Objects.requireNonNull(labels[i + 1], labels[i]));
         }
-        StringBuilder text = new StringBuilder();
-        sorted.forEach((name, value) -> {
-            if (!text.isEmpty()) {
-                text.append(',');
-            }
-            text.append(name).append("=\"").append(escape(value)).append('"');
-        });
-        return new LabelSet(text.toString());
+        String[] pairs = new String[2 * sorted.size()];
+        int next = 0;
+        for (Map.Entry<String, String> label : sorted.entrySet()) {
+            pairs[next++] = label.getKey();
+            pairs[next++] = label.getValue();
+        }
+        return new LabelSet(pairs);
     }
 
     /** The braces with their content; nothing if there is none. */
     String inBraces() {
-        return text.isEmpty() ? "" : "{" + text + "}";
+        return pairs.length == 0 ? "" : "{" + text() + "}";
     }
 
     /** The braces with a bucket's bound as the last label. */
     String inBracesWithBound(String bound) {
-        return "{" + text + (text.isEmpty() ? "" : ",") + "le=\"" + bound + "\"}";
+        return "{" + text() + (pairs.length == 0 ? "" : ",") + "le=\"" + bound + "\"}";
+    }
+
+    private String text() {
+        String known = text;
+        if (known == null) {
+            StringJoiner labels = new StringJoiner(",");
+            for (int i = 0; i < pairs.length; i += 2) {
+                labels.add(pairs[i] + "=\"" + escape(pairs[i + 1]) + '"');
+            }
+            known = labels.toString();
+            text = known;
+        }
+        return known;
     }
 
     private static String escape(String value) {
@@ -39,6 +65,16 @@ record LabelSet(String text) implements Comparable<LabelSet> {
 
     @Override
     public int compareTo(LabelSet other) {
-        return text.compareTo(other.text);
+        return text().compareTo(other.text());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof LabelSet labels && Arrays.equals(pairs, labels.pairs);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(pairs);
     }
 }

@@ -4,7 +4,8 @@ import io.kvorum.spi.runtime.Metrics.Counter;
 import io.kvorum.spi.runtime.Metrics.Histogram;
 import java.math.BigDecimal;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
 
@@ -18,7 +19,7 @@ final class MeterFamily {
     private final String name;
     private final String help;
     private final MeterType type;
-    private final Map<LabelSet, Meter> meters = new ConcurrentSkipListMap<>();
+    private final Map<LabelSet, Meter> meters = new ConcurrentHashMap<>();
 
     /** Something that writes its lines. */
     private sealed interface Meter {
@@ -51,7 +52,7 @@ final class MeterFamily {
         page.append("# HELP ").append(name).append(' ');
         page.append(help.replace("\\", "\\\\").replace("\n", "\\n")).append('\n');
         page.append("# TYPE ").append(name).append(' ').append(type).append('\n');
-        meters.forEach((labels, meter) -> meter.write(name, labels, page));
+        new TreeMap<>(meters).forEach((labels, meter) -> meter.write(name, labels, page));
     }
 
     private static void writeLine(StringBuilder page, String name, String labels, String value) {

@@ -3,7 +3,8 @@ package io.kvorum.server.runtime;
 import io.kvorum.spi.runtime.Metrics;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 final class NodeMetrics implements Metrics {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*");
 
-    private final Map<String, MeterFamily> families = new ConcurrentSkipListMap<>();
+    private final Map<String, MeterFamily> families = new ConcurrentHashMap<>();
 
     @Override
     public Counter counter(String name, String help, String... labels) {
@@ -61,7 +62,7 @@ final class NodeMetrics implements Metrics {
     @Override
     public String exposition() {
         StringBuilder page = new StringBuilder(32_768);
-        families.values().forEach(family -> family.write(page));
+        new TreeMap<>(families).values().forEach(family -> family.write(page));
         return page.toString();
     }
 }

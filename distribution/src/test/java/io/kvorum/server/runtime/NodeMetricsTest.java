@@ -73,6 +73,23 @@ final class NodeMetricsTest {
     }
 
     @Test
+    void thePageIsSortedByNamesAndLabelsInWhateverOrderTheyCame() {
+        for (String name : new String[] {"z_total", "a_total", "m_total"}) {
+            metrics.counter(name, "Calls.", "y", "1", "x", "2").increment();
+            metrics.counter(name, "Calls.", "x", "10", "y", "1").increment();
+            metrics.counter(name, "Calls.", "x", "2", "y", "1").increment();
+        }
+        assertThat(metrics.exposition().lines().filter(line -> !line.startsWith("#")))
+                .containsExactly(
+                        "a_total{x=\"10\",y=\"1\"} 1",
+                        "a_total{x=\"2\",y=\"1\"} 2",
+                        "m_total{x=\"10\",y=\"1\"} 1",
+                        "m_total{x=\"2\",y=\"1\"} 2",
+                        "z_total{x=\"10\",y=\"1\"} 1",
+                        "z_total{x=\"2\",y=\"1\"} 2");
+    }
+
+    @Test
     void askingAgainGivesTheSameMeterAndAnotherTypeIsRefused() {
         metrics.counter("a_total", "A.", "x", "1").increment();
         metrics.counter("a_total", "A.", "x", "1").increment();

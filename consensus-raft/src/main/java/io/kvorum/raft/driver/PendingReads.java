@@ -74,6 +74,9 @@ final class PendingReads {
     }
 
     private static void fail(List<CompletableFuture<Long>> answers) {
+        if (answers.isEmpty()) {
+            return;
+        }
         ConsensusException failure = new ConsensusException(new ProposalFailure.NotLeader(Optional.empty()));
         answers.forEach(answer -> answer.completeExceptionally(failure));
     }

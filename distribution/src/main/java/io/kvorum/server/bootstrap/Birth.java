@@ -135,11 +135,11 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
                 nameOfLog(parts),
                 parts.storage().name(),
                 Stage.BEGUN);
-        NodeIdentity before = known(directory, parts).orElse(identity);
-        if (before.at(Stage.BEGUN).equals(identity)) {
-            identity = before;
-        } else {
-            refuseToBecomeAnother(before, identity, directory);
+        Optional<NodeIdentity> before = known(directory, parts);
+        if (before.isPresent() && before.get().at(Stage.BEGUN).equals(identity)) {
+            identity = before.get();
+        } else if (before.isPresent()) {
+            refuseToBecomeAnother(before.get(), identity, directory);
         }
         directory.write(identity);
         return new Birth(identity, bootstrap);

@@ -40,6 +40,24 @@ final class StartCostIT {
         }
     }
 
+    /**
+     * The implicit methods of a record make the JVM generate classes at their first call. For the few
+     * records that a start compares, that was a twentieth of its CPU time.
+     */
+    @Test
+    void neitherAFirstStartNorALaterOneCallsAnImplicitMethodOfARecord() {
+        try (ServerProcess server = ServerProcess.in(directory, "--warm-up=0s")
+                .variable("JAVA_TOOL_OPTIONS", "-Djava.lang.invoke.MethodHandle.TRACE_METHOD_LINKAGE=true")) {
+            for (int start = 0; start < 2; start++) {
+                String log = server.start().log();
+                assertThat(log).contains("linkCallSite ");
+                assertThat(log.lines().filter(line -> line.contains("java.lang.runtime.ObjectMethods")))
+                        .isEmpty();
+                server.kill();
+            }
+        }
+    }
+
     private static long bytesIn(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)

@@ -1,5 +1,7 @@
 package io.kvorum.spi.storage;
 
+import java.util.Objects;
+
 /**
  * A named set of rows with an order of its own.
  *
@@ -12,6 +14,20 @@ public record Keyspace(String name, Keyspace.KeyShape shape, Keyspace.SizeClass 
         if (!name.matches("[a-z][a-z0-9]{0,30}")) {
             throw new IllegalArgumentException("not a keyspace name: " + name);
         }
+    }
+
+    // Written out, as every start needs it: the JVM would generate classes for the implicit one (see StartCostIT).
+    @Override
+    public final boolean equals(Object other) {
+        return other instanceof Keyspace keyspace
+                && name.equals(keyspace.name)
+                && Objects.equals(shape, keyspace.shape)
+                && size == keyspace.size;
+    }
+
+    @Override
+    public final int hashCode() {
+        return name.hashCode();
     }
 
     /** How many rows a keyspace has and how they are used. */
@@ -50,6 +66,17 @@ public record Keyspace(String name, Keyspace.KeyShape shape, Keyspace.SizeClass 
 
         public boolean isFixed() {
             return lengthMin == lengthMax;
+        }
+
+        // Written out for the same reason as that of the keyspace.
+        @Override
+        public final boolean equals(Object other) {
+            return other instanceof KeyShape shape && lengthMin == shape.lengthMin && lengthMax == shape.lengthMax;
+        }
+
+        @Override
+        public final int hashCode() {
+            return 31 * lengthMin + lengthMax;
         }
     }
 }

@@ -4,20 +4,29 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.TimeZone;
 import org.slf4j.event.KeyValuePair;
 
 /** Lines for people: time, severity, message, then fields; a stack trace below. */
 final class ConsoleLayout extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+
+    /** Not a {@code ZoneId}, for which Java would read all zones of the world a second time. */
+    private final TimeZone zone;
+
+    ConsoleLayout(TimeZone zone) {
+        this.zone = zone;
+    }
 
     @Override
     public String doLayout(ILoggingEvent event) {
         StringBuilder line = new StringBuilder(128);
-        line.append(TIME.format(Instant.ofEpochMilli(event.getTimeStamp())));
+        long time = event.getTimeStamp();
+        line.append(TIME.format(Instant.ofEpochMilli(time + zone.getOffset(time))));
         line.append(String.format(Locale.ROOT, " %-5s ", event.getLevel())).append(event.getFormattedMessage());
         if (event.getKeyValuePairs() != null) {
             for (KeyValuePair pair : event.getKeyValuePairs()) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TimeZone;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -51,7 +52,8 @@ public final class LogSetup {
         context.getLogger("io.grpc.internal.ManagedChannelImpl").setLevel(Level.ERROR);
         context.getLogger("io.kvorum").setLevel(levelOf(level));
         for (OutputStream stream : streams) {
-            root.addAppender(appender(context, stream, json ? new JsonLayout() : new ConsoleLayout()));
+            root.addAppender(
+                    appender(context, stream, json ? new JsonLayout() : new ConsoleLayout(TimeZone.getDefault())));
         }
         takeOverPlatformLogging();
     }

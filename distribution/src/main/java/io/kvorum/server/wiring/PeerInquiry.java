@@ -67,6 +67,9 @@ final class PeerInquiry implements ClusterInquiry, AutoCloseable {
     private record Question(String url, Duration limit, CompletableFuture<Bytes> answer) {}
 
     private List<Question> ask(String name, List<String> urls, Duration limit) {
+        if (urls.isEmpty()) {
+            return List.of();
+        }
         if (transport.isEmpty()) {
             transport = PeerParts.of(configuration).map(this::open);
         }

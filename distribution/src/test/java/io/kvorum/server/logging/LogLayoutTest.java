@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.spi.FilterReply;
 import java.time.Instant;
 import java.util.Map;
+import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.KeyValuePair;
 import org.yaml.snakeyaml.Yaml;
@@ -50,8 +51,10 @@ final class LogLayoutTest {
     void linesForPeopleHaveTimeSeverityMessageAndFields() {
         LoggingEvent event = event(Level.INFO, "starting", null);
         event.addKeyValuePair(new KeyValuePair("name", "n1"));
-        assertThat(new ConsoleLayout().doLayout(event))
-                .matches("2026-03-0[345] \\d\\d:\\d\\d:07\\.089 INFO  starting  name=n1\n");
+        ConsoleLayout layout = new ConsoleLayout(TimeZone.getTimeZone("Europe/Berlin"));
+        assertThat(layout.doLayout(event)).isEqualTo("2026-03-04 06:06:07.089 INFO  starting  name=n1\n");
+        event.setInstant(Instant.parse("2026-07-04T22:06:07Z"));
+        assertThat(layout.doLayout(event)).startsWith("2026-07-05 00:06:07.000 ");
     }
 
     @Test

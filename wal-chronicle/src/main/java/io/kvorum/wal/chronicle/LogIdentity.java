@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.HexFormat;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,8 +33,8 @@ final class LogIdentity {
             }
         }
         long identity = newIdentity.getAsLong();
-        // Without a locale the version would be written in the digits of the user's country, and not be found again
-        String line = String.format(Locale.ROOT, "kvorum-wal-chronicle %d %016x\n", RecordFormat.VERSION, identity);
+        String line = "kvorum-wal-chronicle " + RecordFormat.VERSION + " "
+                + HexFormat.of().toHexDigits(identity) + "\n";
         files.replace(file, line.getBytes(StandardCharsets.ISO_8859_1));
         return identity;
     }

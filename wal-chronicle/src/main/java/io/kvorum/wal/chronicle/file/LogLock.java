@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Locale;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -63,7 +62,8 @@ public final class LogLock implements AutoCloseable {
 
     /** In place and of constant length, so that a full disk does not matter after the first time. */
     private static void writePid(FileChannel channel, long pid) {
-        String text = String.format(Locale.ROOT, "%-" + (PID_BYTES_MAX - 1) + "d%n", pid);
+        String number = Long.toString(pid);
+        String text = number + " ".repeat(PID_BYTES_MAX - 1 - number.length()) + "\n";
         try {
             channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)), 0);
         } catch (IOException noSpace) {

@@ -1,0 +1,44 @@
+package io.kvorum.transport.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.io.TempDir;
+
+final class OpenFilesTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    @EnabledOnOs(LINUX)
+    void linuxTellsTheSameLimitAsTheBean() {
+        UnixOperatingSystemMXBean system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+
+        assertThat(OpenFiles.limitIn(Path.of("/proc/self/limits"))).hasValue(system.getMaxFileDescriptorCount());
+    }
+
+    @Test
+    void theSoftLimitCounts() throws IOException {
+        assertThat(OpenFiles.limitIn(file("Max processes  5  6  processes\nMax open files   1024   4096   files\n")))
+                .hasValue(1024);
+    }
+
+    @Test
+    void withoutANumberNothingIsKnown() throws IOException {
+        assertThat(OpenFiles.limitIn(directory.resolve("missing"))).isEmpty();
+        assertThat(OpenFiles.limitIn(file("Max processes  5  6  processes\n"))).isEmpty();
+        assertThat(OpenFiles.limitIn(file("Max open files   unlimited   unlimited   files\n")))
+                .isEmpty();
+    }
+
+    private Path file(String text) throws IOException {
+        return Files.writeString(directory.resolve("limits"), text);
+    }
+}

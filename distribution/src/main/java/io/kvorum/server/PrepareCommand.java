@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.source.ConfigurationException;
@@ -81,10 +82,20 @@ final class PrepareCommand {
         try (Node member = Main.start(start.configuration(), SystemdNotice.of(Map.of()), started -> {})) {
             Training.run(member.clientUrls().stream().map(URI::create).toList());
         }
+        trainRestart(start.configuration());
         if (whole && start.configuration().parts().peerTransport().isPresent()) {
             trainCluster(directory);
         }
         Kvorum.deleteTree(directory);
+    }
+
+    /** Most starts find data, which takes other code. Parts that keep theirs in memory may refuse a second start. */
+    private static void trainRestart(Configuration configuration) {
+        try {
+            Node.start(configuration).close();
+        } catch (ComponentException failure) {
+            warn("restarts are not prepared", failure);
+        }
     }
 
     /** A custom build may lack the default parts, and another program may take a port; what was learnt so far is still of use. */
@@ -92,10 +103,14 @@ final class PrepareCommand {
         try {
             ClusterTraining.run(directory);
         } catch (IOException | ComponentException | ConfigurationException failure) {
-            LoggerFactory.getLogger(PrepareCommand.class)
-                    .atWarn()
-                    .addKeyValue("reason", failure.toString())
-                    .log("starts in a cluster are not prepared");
+            warn("starts in a cluster are not prepared", failure);
         }
+    }
+
+    private static void warn(String message, Exception reason) {
+        LoggerFactory.getLogger(PrepareCommand.class)
+                .atWarn()
+                .addKeyValue("reason", reason.toString())
+                .log(message);
     }
 }

@@ -104,6 +104,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <jjwt.version>0.13.0</jjwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
+    <asm.version>9.11.1</asm.version>
     <ratis.version>3.2.0</ratis.version>
     <postgresql.version>42.7.11</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
@@ -376,6 +377,11 @@
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>${snakeyaml.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * The server's jar and all that its manifest names, as one. Whoever asks a class path for services opens every jar of it, and
- * the JVM reads the whole manifest of each jar that it takes a class from; some list thousands of files.
+ * the JVM reads the whole manifest of each jar that it takes a class from; some list thousands of files. Classes lose
+ * their {@link LocalNames} on the way.
  */
 public final class LibraryJar {
     private static final String SERVICES = "META-INF/services/";
@@ -30,6 +31,9 @@ public final class LibraryJar {
     /** What belongs to one jar: lists of its files, signatures of these, and the description as a module. */
     private static final Pattern LEFT_OUT =
             Pattern.compile("META-INF/(MANIFEST\\.MF|INDEX\\.LIST|[^/]+\\.(SF|RSA|DSA|EC))|(.*/)?module-info\\.class");
+
+    /** A custom build does not inherit that library. */
+    private final boolean hasAsm = LibraryJar.class.getResource("/org/objectweb/asm/ClassReader.class") != null;
 
     private final Set<String> written = new HashSet<>();
     private final Map<String, ByteArrayOutputStream> services = new LinkedHashMap<>();
@@ -88,7 +92,8 @@ public final class LibraryJar {
                         names.write('\n');
                     } else if (written.add(name)) {
                         out.putNextEntry(new JarEntry(name));
-                        content.transferTo(out);
+                        byte[] file = content.readAllBytes();
+                        out.write(hasAsm && name.endsWith(".class") ? LocalNames.removeFrom(file) : file);
                     }
                 }
             }

@@ -76,6 +76,20 @@ final class PreparedClassesIT {
                 .contains(OF_TLS_PEERS_AND_V2);
     }
 
+    @Test
+    void onlyAMemberThatIsAloneCompilesLate() {
+        assertThat(flagsWith("--name=a")).contains("-XX:Tier0InvokeNotifyFreqLog=10");
+        assertThat(flagsWith("--initial-cluster-state=existing")).doesNotContain("NotifyFreqLog");
+    }
+
+    @Test
+    void aDebuggerGetsTheJarsAsTheyWereBuilt() {
+        String debugger = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0";
+        assertThat(printed(debugger + " -XshowSettings:properties --dry-run", "--name=a"))
+                .contains("/lib/kvorum-distribution-")
+                .doesNotContain("/lib/prepared/");
+    }
+
     /** Without one of these, a member would take another log than Chronicle's, and say so only in its settings. */
     @Test
     void theLauncherOpensWhatTheManifestOpens() throws IOException {

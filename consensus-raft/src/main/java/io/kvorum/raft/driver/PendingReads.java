@@ -75,6 +75,7 @@ final class PendingReads {
 
     private static void fail(List<CompletableFuture<Long>> answers) {
         if (answers.isEmpty()) {
+            // Each start comes here, and would link the failure's implicit toString for the message.
             return;
         }
         ConsensusException failure = new ConsensusException(new ProposalFailure.NotLeader(Optional.empty()));

@@ -26,6 +26,9 @@ final class GrowingStore implements Trial {
     /** Keys that puts go to, the same at each size. */
     private static final int PUT_KEYS = 100_000;
 
+    /** How long a start takes depends on what was written since the last checkpoint, so the slowest of several counts. */
+    private static final int RESTARTS = 3;
+
     private final List<Long> sizes;
     private final double seconds;
 
@@ -91,23 +94,34 @@ final class GrowingStore implements Trial {
         return Figure.of(measured, Figure.RATE, Figure.P99, Figure.CPU, Figure.FAILURES);
     }
 
-    private static Map<Figure, Double> member(MeasuredServer server) throws InterruptedException {
+    private Map<Figure, Double> member(MeasuredServer server) throws InterruptedException {
         Map<Figure, Double> figures = new EnumMap<>(Figure.class);
         ResidentMemory memory = ResidentMemory.of(server.pids());
         figures.put(Figure.RESIDENT, mebibytes(memory.bytes()));
         figures.put(Figure.ANONYMOUS, mebibytes(memory.anonymousBytes()));
         figures.put(Figure.DISK, mebibytes(server.diskBytes()));
         MeasuredMember member = server.members().get(0);
-        // The kill comes first, while the log has writes that the storage lacks.
-        long killed = System.nanoTime();
-        member.kill();
-        member.awaitEnd();
-        figures.put(Figure.RECOVERY, secondsUntilRead(server, member, killed));
+        for (int i = 0; i < RESTARTS; i++) {
+            write(server);
+            long killed = System.nanoTime();
+            member.kill();
+            member.awaitEnd();
+            figures.merge(Figure.RECOVERY, secondsUntilRead(server, member, killed), Math::max);
 
-        long stopped = System.nanoTime();
-        member.stop();
-        figures.put(Figure.RESTART, secondsUntilRead(server, member, stopped));
+            write(server);
+            long stopped = System.nanoTime();
+            member.stop();
+            figures.merge(Figure.RESTART, secondsUntilRead(server, member, stopped), Math::max);
+        }
         return figures;
+    }
+
+    /** Leaves the log with writes that the storage lacks, and the storage with rows that the checkpoint lacks. */
+    private void write(MeasuredServer server) throws InterruptedException {
+        Workload puts = Workload.puts(1000, 100, PUT_KEYS);
+        try (LoadConnections connections = server.connect(puts.connections())) {
+            new Driver(connections, server.pids()).closedLoop(puts, Long.MAX_VALUE, seconds);
+        }
     }
 
     private static double secondsUntilRead(MeasuredServer server, MeasuredMember member, long begun) {

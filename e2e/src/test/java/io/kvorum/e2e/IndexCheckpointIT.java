@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.io.IOException;
@@ -24,6 +25,8 @@ final class IndexCheckpointIT {
     private static final String LARGE = "x".repeat(10_000);
     private static final String NOT_USED = "the checkpoint of the key index is not used";
     private static final long LEASE = 7;
+    private static final int MANY = 40_000;
+    private static final int BATCH = 100;
 
     @TempDir
     Path directory;
@@ -35,6 +38,32 @@ final class IndexCheckpointIT {
             server.kill();
 
             expectAllWrites(server.start());
+            assertThat(server.log()).doesNotContain(NOT_USED);
+        }
+    }
+
+    @Test
+    void aKilledMemberWithManyKeysStartsFromAFullAndADifferentialCheckpoint() {
+        try (ServerProcess server = ServerProcess.in(directory, OFTEN).start()) {
+            writeAroundACheckpoint(server);
+            try (GrpcClient client = new GrpcClient(server.endpoint())) {
+                fill(client);
+                Await.until(() -> "a differential checkpoint\n" + server.log(), () -> {
+                    client.put("large", LARGE);
+                    return Files.exists(file().resolveSibling("kvorum.index-changes"));
+                });
+            }
+            server.kill();
+
+            expectAllWrites(server.start());
+            try (GrpcClient client = new GrpcClient(server.endpoint())) {
+                RangeRequest many = RangeRequest.newBuilder()
+                        .setKey(bytes("many/"))
+                        .setRangeEnd(bytes("many0"))
+                        .setCountOnly(true)
+                        .build();
+                assertThat(client.kv().range(many).getCount()).isEqualTo(MANY);
+            }
             assertThat(server.log()).doesNotContain(NOT_USED);
         }
     }
@@ -92,6 +121,16 @@ final class IndexCheckpointIT {
             awaitCheckpoint(server);
             client.put("changed", "after");
             client.put("released", "free");
+        }
+    }
+
+    private static void fill(GrpcClient client) {
+        for (int first = 0; first < MANY; first += BATCH) {
+            TxnRequest.Builder puts = TxnRequest.newBuilder();
+            for (int number = first; number < first + BATCH; number++) {
+                puts.addSuccessBuilder().getRequestPutBuilder().setKey(bytes("many/" + (MANY + number)));
+            }
+            client.kv().txn(puts.build());
         }
     }
 

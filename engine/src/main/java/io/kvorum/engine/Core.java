@@ -27,7 +27,7 @@ import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.StateContext;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.lease.LeaseTable;
-import io.kvorum.state.mvcc.CheckpointFile;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.part.ReplicatedPart;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +60,7 @@ final class Core {
             StorageBackend storage,
             PeerTransport peers,
             List<ReplicatedPart> further,
-            Optional<CheckpointFile> checkpoint) {
+            Optional<CheckpointFiles> checkpoint) {
         this.config = config;
         this.self = config.member().id();
         this.runtime = runtime;

@@ -92,7 +92,7 @@ public final class Engine {
             PeerTransport peers,
             List<ReplicatedPart> further,
             Optional<Checkpointing> checkpointing) {
-        core = new Core(config, runtime, storage, peers, further, checkpointing.map(Checkpointing::file));
+        core = new Core(config, runtime, storage, peers, further, checkpointing.map(Checkpointing::files));
         ReplicatedState state = core.state;
         ClusterState cluster = state.cluster();
         applier = new Applier(

@@ -5,7 +5,7 @@ import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.state.auth.IssuedTokens;
 import io.kvorum.state.lease.LeaseObserver;
 import io.kvorum.state.lease.LeaseTable;
-import io.kvorum.state.mvcc.CheckpointFile;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.part.ReplicatedPart;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public record StateContext(
         LeaseTable<?> leases,
         IssuedTokens tokens,
         List<ReplicatedPart> further,
-        Optional<CheckpointFile> checkpoint) {
+        Optional<CheckpointFiles> checkpoint) {
     private static final long ROW_CACHE_BYTES = 16 << 20;
 
     /** For a program that has no member around the state, and answers nobody. */

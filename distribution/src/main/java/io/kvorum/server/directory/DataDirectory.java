@@ -3,7 +3,7 @@ package io.kvorum.server.directory;
 import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.state.mvcc.CheckpointFile;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -215,9 +215,11 @@ public final class DataDirectory implements AutoCloseable {
         return new ComponentException("cannot access data directory " + directory + ": " + reason, failure);
     }
 
-    /** Where the checkpoint of the key index is. */
-    public CheckpointFile checkpoint() {
-        return new IndexFile(places.index(), CHECKPOINT_RESERVE_BYTES);
+    /** Where the checkpoints of the key index are. */
+    public CheckpointFiles checkpoint() {
+        return new CheckpointFiles(
+                new IndexFile(places.index(), CHECKPOINT_RESERVE_BYTES),
+                new IndexFile(places.indexChanges(), CHECKPOINT_RESERVE_BYTES));
     }
 
     /** The directory itself. */

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** The checkpoint of the key index as a file, with its draft beside it. */
+/** A checkpoint of the key index as a file, with its draft beside it. */
 final class IndexFile implements CheckpointFile {
     /** Synced piece by piece, so that the log's sync never waits behind the whole file. */
     private static final int PIECE_BYTES = 4 << 20;

@@ -37,9 +37,14 @@ record MemberPlaces(Path member) {
         return member.resolve("kvorum.release");
     }
 
-    /** The checkpoint of the key index. */
+    /** The full checkpoint of the key index. */
     Path index() {
         return member.resolve("kvorum.index");
+    }
+
+    /** The differential one. */
+    Path indexChanges() {
+        return member.resolve("kvorum.index-changes");
     }
 
     /** The directory of one part. */

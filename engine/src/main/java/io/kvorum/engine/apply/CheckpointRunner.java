@@ -9,7 +9,6 @@ import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.mvcc.IndexCheckpoint;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +73,7 @@ final class CheckpointRunner implements Component {
     @Override
     public void onReset() {
         cancel();
-        on(slowLane, () -> succeeds(settings.file()::delete));
+        on(slowLane, () -> succeeds(settings.files()::delete));
         beginIfDue();
     }
 
@@ -137,12 +136,8 @@ final class CheckpointRunner implements Component {
 
         /** Slow lane. */
         void write() {
-            written = succeeds(() -> {
-                settings.file().deleteDraft();
-                try (OutputStream draft = settings.file().appendToDraft()) {
-                    checkpoint.write(draft, state.leases().unordered());
-                }
-            });
+            written = succeeds(
+                    () -> checkpoint.write(settings.files(), state.leases().unordered()));
             on(applyLane, this::seal);
         }
 
@@ -156,22 +151,16 @@ final class CheckpointRunner implements Component {
 
         /** Slow lane. */
         private void finish() {
-            if (written && succeeds(this::commit)) {
+            if (written && succeeds(() -> checkpoint.commit(settings.files()))) {
                 durations.observe((runtime.clock().nanoseconds() - begun) / 1e9);
             } else {
-                succeeds(settings.file()::deleteDraft);
+                succeeds(settings.files()::deleteDrafts);
             }
             on(applyLane, () -> {
+                checkpoint.end();
                 underWay = null;
                 beginIfDue();
             });
-        }
-
-        private void commit() throws IOException {
-            try (OutputStream draft = settings.file().appendToDraft()) {
-                checkpoint.finish(draft);
-            }
-            settings.file().commitDraft();
         }
     }
 }

@@ -31,7 +31,7 @@ import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
-import io.kvorum.state.mvcc.MemoryCheckpoint;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -62,7 +62,7 @@ public final class SimulatedNode {
     private final MemberId id;
     private final Bootstrap firstBootstrap;
     private final NodeWatch watch;
-    private final MemoryCheckpoint checkpoint = new MemoryCheckpoint();
+    private CheckpointFiles checkpoint = CheckpointFiles.inMemory();
     private SimulatedDisk disk;
     private final Path directory;
     private final List<Runnable> endListeners = new ArrayList<>();
@@ -120,7 +120,7 @@ public final class SimulatedNode {
     /** Gives a node that is down an empty disk: it starts as it did the first time. */
     public void empty() {
         disk.discard();
-        checkpoint.delete();
+        checkpoint = CheckpointFiles.inMemory();
         disk = newDisk();
         born = false;
         promised = false;

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * Where a member keeps its {@link IndexCheckpoint}. The node lends it, so that the state names no file and a simulation can keep it in
+ * Where a member keeps an {@link IndexCheckpoint}. The node lends it, so that the state names no file and a simulation can keep it in
  * memory. One thread at a time; all methods may block.
  */
 public interface CheckpointFile {

@@ -2,76 +2,110 @@ package io.kvorum.state.mvcc;
 
 import com.google.protobuf.CodedInputStream;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.state.mvcc.index.ImageReader;
 import io.kvorum.state.mvcc.index.IndexCompactor;
-import io.kvorum.state.mvcc.index.IndexImage;
 import io.kvorum.state.mvcc.index.KeyIndex;
 import io.kvorum.state.mvcc.key.ClientKey;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads an {@link IndexCheckpoint} back at a start. */
+/** Reads {@link IndexCheckpoint}s back at a start. */
 final class CheckpointReader {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointReader.class);
 
-    private CheckpointReader() {}
+    private final CheckpointFiles files;
+    private final StorageBackend storage;
+    private final VerifiedCheckpoint full;
+    private final ImageReader images = new ImageReader();
 
-    /** The history as far as the checkpoint has it; an empty one if there is none that fits the storage. Blocks. */
-    static RestoredHistory read(CheckpointFile file, StorageBackend storage) {
+    private CheckpointReader(CheckpointFiles files, StorageBackend storage) throws IOException {
+        this.files = files;
+        this.storage = storage;
+        this.full = VerifiedCheckpoint.of(files.full());
+    }
+
+    /** The history as far as the checkpoints have it; an empty one if there is none that fits the storage. Blocks. */
+    static RestoredHistory read(CheckpointFiles files, StorageBackend storage) {
         try {
-            file.deleteDraft();
-            return file.size() == 0 ? new RestoredHistory() : readPresent(file, storage);
+            files.deleteDrafts();
+            if (files.full().size() > 0) {
+                return new CheckpointReader(files, storage).readNewest();
+            }
         } catch (IOException unusable) {
             LOG.atInfo()
                     .addKeyValue("reason", unusable.getMessage())
                     .log("the checkpoint of the key index is not used: this start reads all rows");
-            delete(file);
-            return new RestoredHistory();
+            delete(files.full());
+        }
+        delete(files.differential());
+        return new RestoredHistory();
+    }
+
+    private RestoredHistory readNewest() throws IOException {
+        Optional<VerifiedCheckpoint> differential = usableDifferential();
+        if (differential.isEmpty()) {
+            full.trailer().requireFit(storage);
+        }
+        try (InputStream source = files.full().read()) {
+            CodedInputStream in = decoder(source);
+            images.readFull(in);
+            return differential.isEmpty() ? readRest(in, full.trailer(), 0) : readDifferential(differential.get());
         }
     }
 
-    private static RestoredHistory readPresent(CheckpointFile file, StorageBackend storage) throws IOException {
-        CheckpointTrailer trailer = verified(file);
-        trailer.requireFit(storage);
-        try (InputStream source = file.read()) {
-            CodedInputStream in = CodedInputStream.newInstance(source, IndexCheckpoint.BUFFER_BYTES);
-            RestoredHistory history = new RestoredHistory(IndexImage.read(in), trailer.complete());
-            for (long lease = in.readInt64(); lease != 0; lease = in.readInt64()) {
-                history.leases().put(new ClientKey(in.readBytes()), lease);
-                IndexImage.liftLimit(in);
+    /** If it fits the storage, the full checkpoint need not: what is out of date there has been replaced. */
+    private Optional<VerifiedCheckpoint> usableDifferential() {
+        try {
+            if (files.differential().size() == 0) {
+                return Optional.empty();
             }
-            history.checkpoints().noteCheckpoint(file.size(), trailer.compacted());
-            long finished = Compaction.finishedIn(storage);
-            if (finished > trailer.compacted()) {
-                repeatCompaction(history.index(), finished);
+            VerifiedCheckpoint differential = VerifiedCheckpoint.of(files.differential());
+            try (InputStream source = files.differential().read()) {
+                if (!full.id().isNextIn(decoder(source))) {
+                    throw new IOException("it belongs to another full checkpoint");
+                }
             }
-            return history;
+            differential.trailer().requireFit(storage);
+            return Optional.of(differential);
+        } catch (IOException unusable) {
+            LOG.atInfo()
+                    .addKeyValue("reason", unusable.getMessage())
+                    .log("the differential checkpoint of the key index is not used: this start reads more rows");
+            delete(files.differential());
+            return Optional.empty();
         }
     }
 
-    /** A pass of its own, since a damaged length could ask for all memory before the checksum is reached. */
-    private static CheckpointTrailer verified(CheckpointFile file) throws IOException {
-        long left = file.size() - CheckpointTrailer.BYTES - Integer.BYTES;
-        if (left <= 0) {
-            throw new IOException("it is cut off");
+    private RestoredHistory readDifferential(VerifiedCheckpoint differential) throws IOException {
+        try (InputStream source = files.differential().read()) {
+            CodedInputStream in = decoder(source);
+            in.skipRawBytes(CheckpointId.BYTES);
+            images.readDifferential(in);
+            return readRest(in, differential.trailer(), differential.id().bytes());
         }
-        CRC32C crc = new CRC32C();
-        try (DataInputStream in = new DataInputStream(new CheckedInputStream(file.read(), crc))) {
-            byte[] buffer = new byte[IndexCheckpoint.BUFFER_BYTES];
-            for (; left > 0; left -= buffer.length) {
-                in.readFully(buffer, 0, (int) Math.min(left, buffer.length));
-            }
-            byte[] trailer = in.readNBytes(CheckpointTrailer.BYTES);
-            int sum = (int) crc.getValue();
-            if (in.readInt() != sum) {
-                throw new IOException("its checksum is wrong");
-            }
-            return CheckpointTrailer.decode(trailer);
+    }
+
+    /** Reads what follows the image of the newest checkpoint. */
+    private RestoredHistory readRest(CodedInputStream in, CheckpointTrailer trailer, long differentialBytes)
+            throws IOException {
+        RestoredHistory history = new RestoredHistory(images.index(), trailer.complete());
+        for (long lease = in.readInt64(); lease != 0; lease = in.readInt64()) {
+            history.leases().put(new ClientKey(in.readBytes()), lease);
+            ImageReader.liftLimit(in);
         }
+        history.checkpoints().noteRead(full.id(), differentialBytes, trailer.compacted());
+        long finished = Compaction.finishedIn(storage);
+        if (finished > trailer.compacted()) {
+            repeatCompaction(history.index(), finished);
+        }
+        return history;
+    }
+
+    private static CodedInputStream decoder(InputStream source) {
+        return CodedInputStream.newInstance(source, IndexCheckpoint.BUFFER_BYTES);
     }
 
     /** The rows are gone from the storage already. */

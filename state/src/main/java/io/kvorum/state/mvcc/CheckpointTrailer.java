@@ -19,8 +19,11 @@ import java.util.zip.CRC32C;
 record CheckpointTrailer(long complete, long newest, long compacted, long fingerprint) {
     static final int BYTES = 4 * Long.BYTES + Integer.BYTES;
 
-    /** Raised with each change of the bytes, those of the index included. A checkpoint of another version is dropped, not migrated. */
-    private static final int VERSION = 1;
+    /** Raised with each change of the bytes, those of the index included. A checkpoint of an unknown version is dropped. */
+    private static final int VERSION = 2;
+
+    /** Has no packed branches, and is otherwise the same. */
+    private static final int VERSION_UNPACKED = 1;
 
     byte[] encode() {
         return ByteBuffer.allocate(BYTES)
@@ -36,7 +39,8 @@ record CheckpointTrailer(long complete, long newest, long compacted, long finger
         ByteBuffer fields = ByteBuffer.wrap(bytes);
         CheckpointTrailer trailer =
                 new CheckpointTrailer(fields.getLong(), fields.getLong(), fields.getLong(), fields.getLong());
-        if (fields.getInt() != VERSION) {
+        int version = fields.getInt();
+        if (version != VERSION && version != VERSION_UNPACKED) {
             throw new IOException("it has the form of another release");
         }
         return trailer;

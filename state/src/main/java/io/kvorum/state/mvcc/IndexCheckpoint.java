@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
@@ -17,44 +18,67 @@ import org.jspecify.annotations.Nullable;
  * Writes what a start would derive from all rows of keys: the index, and the lease of each key. The next start reads that, and only the
  * rows that came later. The storage stays the truth: without the checkpoint a start takes longer, and nothing is lost.
  *
+ * <p>A <i>full</i> checkpoint stands for itself. A <i>differential</i> one builds on the last full one, and has only the parts of the index
+ * that changed since. The {@link CheckpointSchedule} chooses.
+ *
  * <p>Writes go on while it is made; only the removal of compacted revisions waits. The steps, in order:
  *
  * <ol>
  *   <li>{@link MvccStore#beginCheckpoint} on the apply lane;
  *   <li>{@link #write} on any thread;
  *   <li>{@link #seal} on the apply lane, whether the writing succeeded or not;
- *   <li>{@link #finish} on any thread.
+ *   <li>{@link #commit} on any thread, if it did;
+ *   <li>{@link #end} on the apply lane.
  * </ol>
  *
- * <p>The bytes: an {@link IndexImage}; lease and key of each attachment, then a zero; a {@link CheckpointTrailer}; CRC-32C of all that.
+ * <p>The bytes: if it is differential, the {@link CheckpointId} of the full one; an {@link IndexImage}; lease and key of each attachment, then
+ * a zero; a {@link CheckpointTrailer}; CRC-32C of all that.
  */
 public final class IndexCheckpoint {
     static final int BUFFER_BYTES = 64 << 10;
 
     private final MvccStore store;
+
+    /** Empty for a full checkpoint. */
+    private final Optional<CheckpointId> base;
+
     private final IndexImage image;
     private final long complete;
     private final long compacted;
     private final CRC32C crc = new CRC32C();
     private long bytes;
     private @Nullable CheckpointTrailer trailer;
+    private boolean committed;
     private volatile boolean cancelled;
 
-    IndexCheckpoint(MvccStore store) {
+    IndexCheckpoint(MvccStore store, Optional<CheckpointId> base) {
         this.store = store;
-        this.image = new IndexImage(store.index());
+        this.base = base;
+        this.image = base.isEmpty() ? IndexImage.full(store.index()) : IndexImage.differential(store.index());
         this.complete = store.currentRevision();
         this.compacted = store.finishedCompactRevision();
     }
 
     /**
-     * Writes the index and the attachments. Blocks.
+     * Writes the index and the attachments to a draft. Blocks.
      *
      * @param leases may change meanwhile: a key that moves has a later row, which corrects what is written here
      * @throws CancellationException after {@link #cancel}
      */
-    public void write(OutputStream target, Iterable<? extends AttachedLease> leases) throws IOException {
-        CodedOutputStream out = CodedOutputStream.newInstance(new Summing(target), BUFFER_BYTES);
+    public void write(CheckpointFiles files, Iterable<? extends AttachedLease> leases) throws IOException {
+        if (base.isPresent() && files.full().size() != base.get().bytes()) {
+            throw new IOException("the full checkpoint was removed or changed; the next one replaces it");
+        }
+        files.deleteDrafts();
+        try (OutputStream draft = ownOf(files).appendToDraft()) {
+            write(CodedOutputStream.newInstance(new Summing(draft), BUFFER_BYTES), leases);
+        }
+    }
+
+    private void write(CodedOutputStream out, Iterable<? extends AttachedLease> leases) throws IOException {
+        if (base.isPresent()) {
+            base.get().writeTo(out);
+        }
         image.writeTo(out);
         for (AttachedLease lease : leases) {
             for (ByteString key : lease.keys()) {
@@ -68,20 +92,45 @@ public final class IndexCheckpoint {
 
     /** Notes how far the storage must have come for the checkpoint to fit it, and lets compactions go on. */
     public void seal(StorageBackend storage) {
-        store.checkpoints().end(bytes);
+        if (base.isEmpty()) {
+            store.checkpoints().endFull(bytes);
+        } else {
+            store.checkpoints().endDifferential(bytes);
+        }
         long newest = store.currentRevision();
         trailer = new CheckpointTrailer(complete, newest, compacted, CheckpointTrailer.fingerprint(storage, newest));
     }
 
     /**
-     * Writes the end. Blocks.
+     * Writes the end of the draft, and puts it in the place of the last checkpoint. Blocks.
      *
      * @throws CancellationException after {@link #cancel}
      */
-    public void finish(OutputStream target) throws IOException {
-        new Summing(target).write(Objects.requireNonNull(trailer, "not sealed").encode());
-        target.write(
-                ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array());
+    public void commit(CheckpointFiles files) throws IOException {
+        try (OutputStream draft = ownOf(files).appendToDraft()) {
+            new Summing(draft)
+                    .write(Objects.requireNonNull(trailer, "not sealed").encode());
+            draft.write(ByteBuffer.allocate(Integer.BYTES)
+                    .putInt((int) crc.getValue())
+                    .array());
+        }
+        ownOf(files).commitDraft();
+        if (base.isEmpty()) {
+            files.differential().delete();
+        }
+        committed = true;
+    }
+
+    /** Lets the next checkpoint be a differential one, if this one was committed. */
+    public void end() {
+        if (committed && !cancelled) {
+            store.checkpoints()
+                    .noteCommitted(base.orElse(new CheckpointId(bytes + Integer.BYTES, (int) crc.getValue())));
+        }
+    }
+
+    private CheckpointFile ownOf(CheckpointFiles files) {
+        return base.isEmpty() ? files.full() : files.differential();
     }
 
     /** Makes the writing fail soon. Any thread. */

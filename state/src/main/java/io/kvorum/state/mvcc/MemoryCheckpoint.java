@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /** A checkpoint on the heap, for simulated members. */
-public final class MemoryCheckpoint implements CheckpointFile {
+final class MemoryCheckpoint implements CheckpointFile {
     private final ByteArrayOutputStream draft = new ByteArrayOutputStream();
     private byte[] content = {};
 

@@ -333,11 +333,12 @@ public final class MvccStore implements History {
      * @param intervalBytes how much a start may have to read without one
      */
     public Optional<IndexCheckpoint> beginCheckpoint(long intervalBytes) {
-        if (compaction.isPending() || !checkpoints.isDue(intervalBytes, compactRevision)) {
+        if (compaction.isPending() || !checkpoints.isDue(intervalBytes, compactRevision, index.changedShare())) {
             return Optional.empty();
         }
+        Optional<CheckpointId> base = checkpoints.nextBase(index.changedShare());
         checkpoints.begin(compactRevision);
-        return Optional.of(new IndexCheckpoint(this));
+        return Optional.of(new IndexCheckpoint(this, base));
     }
 
     CheckpointSchedule checkpoints() {

@@ -37,9 +37,9 @@ public final class RestoredHistory {
     }
 
     /** Of all rows in a storage; reads only those that the checkpoint lacks. Blocks for the disk. */
-    public static RestoredHistory of(StorageBackend storage, Optional<CheckpointFile> checkpoint) {
+    public static RestoredHistory of(StorageBackend storage, Optional<CheckpointFiles> checkpoint) {
         RestoredHistory history =
-                checkpoint.map(file -> CheckpointReader.read(file, storage)).orElseGet(RestoredHistory::new);
+                checkpoint.map(files -> CheckpointReader.read(files, storage)).orElseGet(RestoredHistory::new);
         KeyRange later =
                 history.newest == 0 ? KeyRange.ALL : new KeyRange(RevisionBytes.of(history.newest + 1, 0), null);
         try (RowCursor rows = storage.scan(EngineRows.KEYS, later, false, Integer.MAX_VALUE)) {

@@ -11,7 +11,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.mvcc.AttachmentVisitor;
-import io.kvorum.state.mvcc.CheckpointFile;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.mvcc.RestoredHistory;
 import io.kvorum.state.part.Handler;
@@ -32,7 +32,7 @@ public final class KeysPart implements ReplicatedPart {
     private final AttachmentVisitor leases;
     private final AttachedKeys attached;
     private final Supplier<Header> header;
-    private final Optional<CheckpointFile> checkpoint;
+    private final Optional<CheckpointFiles> checkpoint;
 
     /**
      * @param leases hears which key hangs on which lease, when other rows were taken over; has the leases of that state then
@@ -46,7 +46,7 @@ public final class KeysPart implements ReplicatedPart {
             AttachmentVisitor leases,
             AttachedKeys attached,
             Supplier<Header> header,
-            Optional<CheckpointFile> checkpoint) {
+            Optional<CheckpointFiles> checkpoint) {
         this.store = store;
         this.transactions = transactions;
         this.leases = leases;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 public final class StoreFixture {
     private final HeapStorage storage = new HeapStorage();
     private final CountedMetrics metrics = new CountedMetrics();
-    private final MemoryCheckpoint checkpoint = new MemoryCheckpoint();
+    private final CheckpointFiles checkpoint = CheckpointFiles.inMemory();
     private final long cacheBytes;
     private MvccStore store;
 
@@ -29,7 +29,7 @@ public final class StoreFixture {
         return storage;
     }
 
-    MemoryCheckpoint checkpoint() {
+    CheckpointFiles checkpoint() {
         return checkpoint;
     }
 

@@ -1,5 +1,8 @@
 package io.kvorum.state.mvcc.index;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
@@ -17,10 +20,21 @@ final class IndexBranch extends IndexNode {
     private final byte[][] separators;
 
     private final IndexNode[] children;
+    private final boolean overLeaves;
 
     IndexBranch(byte[][] separators, IndexNode[] children) {
         this.separators = separators;
         this.children = children;
+        this.overLeaves = areLeaves(children);
+    }
+
+    private static boolean areLeaves(IndexNode[] nodes) {
+        for (IndexNode node : nodes) {
+            if (!(node instanceof IndexLeaf)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static IndexBranch of(IndexNode left, byte[] separator, IndexNode right) {
@@ -35,7 +49,19 @@ final class IndexBranch extends IndexNode {
         return separators[index];
     }
 
+    /** Whether it was made with leaves only. Then it never has other children. */
+    boolean isOverLeaves() {
+        return overLeaves;
+    }
+
+    /** A leaf or a branch, which is unpacked if need be. */
     IndexNode child(int index) {
+        IndexNode child = held(index);
+        return child instanceof SavedBranch saved ? saved.branch() : child;
+    }
+
+    /** The same, or the {@link SavedBranch} that stands for it. */
+    IndexNode held(int index) {
         return (IndexNode) CHILD.getAcquire(children, index);
     }
 
@@ -102,5 +128,22 @@ final class IndexBranch extends IndexNode {
         return new IndexBranch(
                 Arrays.copyOfRange(separators, start, separators.length),
                 Arrays.copyOfRange(children, start, children.length));
+    }
+
+    /** Writes the number of children, then the separators. */
+    void writeSeparators(CodedOutputStream out) throws IOException {
+        out.writeUInt32NoTag(children.length);
+        for (byte[] separator : separators) {
+            out.writeByteArrayNoTag(separator);
+        }
+    }
+
+    /** Reads the separators of a branch with {@code size} children. */
+    static byte[][] readSeparators(int size, CodedInputStream in) throws IOException {
+        byte[][] separators = new byte[size - 1][];
+        for (int i = 0; i < separators.length; i++) {
+            separators[i] = in.readByteArray();
+        }
+        return separators;
     }
 }

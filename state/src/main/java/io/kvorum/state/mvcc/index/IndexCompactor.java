@@ -38,6 +38,14 @@ public final class IndexCompactor {
         return removed >= revisionsMax;
     }
 
+    /** Whether a branch can stay packed, as it has nothing to remove. That counts as a look at one leaf. */
+    boolean skips(SavedBranch branch) {
+        PackedBranch packed = branch.packed();
+        boolean skipped = packed != null && !packed.isCompactable();
+        leaves += skipped ? 1 : 0;
+        return skipped;
+    }
+
     /** The leaf without what has to go, or as much of that as the step may remove; the same leaf if that is nothing. */
     IndexLeaf compact(IndexLeaf leaf) {
         leaves++;

@@ -1,72 +1,97 @@
 package io.kvorum.state.mvcc.index;
 
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * A {@link KeyIndex} as bytes: its nodes from the root down. The writer of the index need not pause, so an image has all changes from
- * before it was begun, and for each key some of those that followed. {@link KeyIndex#restore} adds the rest.
+ * A {@link KeyIndex} as bytes: its nodes from the root down, which an {@link ImageReader} reads back. The writer of the index need not
+ * pause, so an image has all changes from before it was begun, and for each key some of those that followed. {@link KeyIndex#restore} adds
+ * the rest.
+ *
+ * <p>A <i>full</i> image numbers the branches over leaves. A <i>differential</i> one has only the number of each that is unchanged since then.
+ *
+ * <p>The writer of the index begins an image, one at a time, and must not compact until it is written.
  */
 public final class IndexImage {
-    /** In place of a branch's number of children. */
-    private static final int LEAF = 0;
+    // A node begins with one of these, or with the number of children of a branch.
+    static final int LEAF = 0;
+    static final int PACKED = 126;
+    static final int UNCHANGED = 127;
 
-    private static final int COUNTED_BYTES_MAX = 1 << 20;
+    /** From the root down, without the leaves of saved branches. */
+    private final List<IndexNode> nodes = new ArrayList<>();
 
-    private final IndexNode root;
+    private final boolean full;
+    private int numbered;
 
-    /** Begins an image. The writer of the index, which must not compact until the image is written. */
-    public IndexImage(KeyIndex index) {
-        this.root = index.root();
+    private IndexImage(KeyIndex index, boolean full) {
+        this.full = full;
+        add(index.root());
+    }
+
+    /** Begins an image that stands for itself. */
+    public static IndexImage full(KeyIndex index) {
+        IndexImage image = new IndexImage(index, true);
+        index.noteSaved(image.numbered, 0);
+        return image;
+    }
+
+    /** Begins an image that can be read only together with the last full one. */
+    public static IndexImage differential(KeyIndex index) {
+        return new IndexImage(index, false);
+    }
+
+    private void add(IndexNode node) {
+        nodes.add(node);
+        if (node instanceof IndexBranch branch) {
+            for (int i = 0; i < branch.size(); i++) {
+                add(prepared(branch, i));
+            }
+        }
+    }
+
+    /** A child, as a saved branch if it is one over leaves. */
+    private IndexNode prepared(IndexBranch parent, int slot) {
+        IndexNode child = parent.held(slot);
+        if (child instanceof IndexBranch branch && branch.isOverLeaves()) {
+            child = new SavedBranch(branch);
+        }
+        if (full && child instanceof SavedBranch saved) {
+            saved.setNumber(numbered++);
+            parent.replaceChild(slot, saved);
+        }
+        return child;
     }
 
     /** Any thread. */
     public void writeTo(CodedOutputStream out) throws IOException {
-        write(root, out);
+        PackedBranch.Writer packer = new PackedBranch.Writer(out);
+        for (IndexNode node : nodes) {
+            if (node instanceof SavedBranch saved) {
+                write(saved, out, packer);
+            } else if (node instanceof IndexBranch branch) {
+                branch.writeSeparators(out);
+            } else {
+                out.writeUInt32NoTag(LEAF);
+                ((IndexLeaf) node).content().writeTo(out);
+            }
+        }
     }
 
-    private static void write(IndexNode node, CodedOutputStream out) throws IOException {
-        if (node instanceof IndexBranch branch) {
-            out.writeUInt32NoTag(branch.size());
-            for (int i = 0; i < branch.size() - 1; i++) {
-                out.writeByteArrayNoTag(branch.separator(i));
-            }
-            for (int i = 0; i < branch.size(); i++) {
-                write(branch.child(i), out);
-            }
+    private void write(SavedBranch saved, CodedOutputStream out, PackedBranch.Writer packer) throws IOException {
+        if (!full && saved.number() != SavedBranch.UNNUMBERED) {
+            out.writeUInt32NoTag(UNCHANGED);
+            out.writeUInt32NoTag(saved.number());
+            return;
+        }
+        out.writeUInt32NoTag(PACKED);
+        PackedBranch packed = saved.packed();
+        if (packed != null) {
+            packer.write(packed);
         } else {
-            out.writeUInt32NoTag(LEAF);
-            ((IndexLeaf) node).content().writeTo(out);
+            packer.write(saved.branch());
         }
-    }
-
-    /** Reads an image whose checksum was verified. */
-    public static KeyIndex read(CodedInputStream in) throws IOException {
-        return new KeyIndex(readNode(in));
-    }
-
-    /** Such a stream ends after 2 GiB unless its count starts anew. That moves its whole buffer, so it is done only now and then. */
-    public static void liftLimit(CodedInputStream in) {
-        if (in.getTotalBytesRead() > COUNTED_BYTES_MAX) {
-            in.resetSizeCounter();
-        }
-    }
-
-    private static IndexNode readNode(CodedInputStream in) throws IOException {
-        liftLimit(in);
-        int size = in.readUInt32();
-        if (size == LEAF) {
-            return LeafContent.readLeaf(in);
-        }
-        byte[][] separators = new byte[size - 1][];
-        for (int i = 0; i < separators.length; i++) {
-            separators[i] = in.readByteArray();
-        }
-        IndexNode[] children = new IndexNode[size];
-        for (int i = 0; i < size; i++) {
-            children[i] = readNode(in);
-        }
-        return new IndexBranch(separators, children);
     }
 }

@@ -182,6 +182,7 @@ public final class IndexLeaf extends IndexNode {
                     prefixLength,
                     ends,
                     width,
+                    live,
                     revisions.withCapacity(capacity()),
                     someChains == null ? null : someChains.clone());
         } while (hasMoved(before));

@@ -28,6 +28,10 @@ public final class KeyIndex {
 
     private volatile long live;
 
+    // How many branches the last full image has numbered, and how many of them have changed since. The writer's.
+    private int saved;
+    private int savedChanged;
+
     /** An index without keys. */
     public KeyIndex() {
         this(IndexLeaf.EMPTY);
@@ -39,12 +43,16 @@ public final class KeyIndex {
     }
 
     private static long liveBelow(IndexNode node) {
+        if (node instanceof SavedBranch unchanged) {
+            PackedBranch packed = unchanged.packed();
+            return packed != null ? packed.live() : liveBelow(unchanged.branch());
+        }
         if (!(node instanceof IndexBranch branch)) {
             return ((IndexLeaf) node).live();
         }
         long sum = 0;
         for (int i = 0; i < branch.size(); i++) {
-            sum += liveBelow(branch.child(i));
+            sum += liveBelow(branch.held(i));
         }
         return sum;
     }
@@ -62,6 +70,17 @@ public final class KeyIndex {
     public void takeOver(KeyIndex other) {
         root = other.root;
         live = other.live;
+        noteSaved(other.saved, other.savedChanged);
+    }
+
+    /** About how much of the last full {@link IndexImage} a differential one would have to replace, from 0 to 1. Writer only. */
+    public double changedShare() {
+        return saved == 0 ? 1 : (double) savedChanged / saved;
+    }
+
+    void noteSaved(int branches, int changed) {
+        saved = branches;
+        savedChanged = changed;
     }
 
     /** Calls the visitor for the leaves of an interval; {@code to} null for no end. */
@@ -137,6 +156,7 @@ public final class KeyIndex {
     public void put(byte[] key, long main, int sub, IndexEntry before) {
         IndexLeaf leaf = walkTo(key);
         int slot = leaf.search(key);
+        noteChange();
         if (slot < 0) {
             before.clear();
             live++;
@@ -163,6 +183,7 @@ public final class KeyIndex {
             return;
         }
         before.set(leaf, slot);
+        noteChange();
         live--;
         leaf.change(slot, main, sub, 0, 0);
     }
@@ -174,6 +195,7 @@ public final class KeyIndex {
         if (slot >= 0 && (leaf.main(slot) > main || (leaf.main(slot) == main && leaf.sub(slot) >= sub))) {
             return;
         }
+        noteChange();
         live += (version == 0 ? 0 : 1) - (slot < 0 || leaf.deleted(slot) ? 0 : 1);
         if (slot < 0) {
             insert(leaf, -1 - slot, key, main, sub, createRevision, version);
@@ -229,9 +251,19 @@ public final class KeyIndex {
     public byte[] compact(byte[] position, IndexCompactor compactor) {
         byte[] at = position == null ? new byte[0] : position;
         while (at != null && !compactor.isUsedUp()) {
-            IndexLeaf leaf = walkTo(at);
+            depth = 0;
+            IndexNode reached = walkOn(root, at);
+            if (reached instanceof SavedBranch unchanged && compactor.skips(unchanged)) {
+                at = upperEnd();
+                continue;
+            }
+            IndexLeaf leaf = walkToLeaf(reached, at);
             byte[] next = upperEnd();
+            int removed = compactor.removed();
             IndexLeaf smaller = compactor.compact(leaf);
+            if (compactor.removed() > removed) {
+                noteChange();
+            }
             if (smaller != leaf) {
                 shrink(smaller);
             }
@@ -241,7 +273,7 @@ public final class KeyIndex {
         return at;
     }
 
-    /** The first key behind the leaf that the writer is at; null if it is the last. */
+    /** The first key behind the node that the writer is at; null if it is the last. */
     private byte[] upperEnd() {
         for (int level = depth - 1; level >= 0; level--) {
             if (slots[level] < path[level].size() - 1) {
@@ -289,15 +321,32 @@ public final class KeyIndex {
 
     /** Goes to the leaf of a key and remembers the way. */
     private IndexLeaf walkTo(byte[] key) {
-        IndexNode node = root;
         depth = 0;
+        return walkToLeaf(walkOn(root, key), key);
+    }
+
+    /** Goes down to a leaf or a saved branch. */
+    private IndexNode walkOn(IndexNode from, byte[] key) {
+        IndexNode node = from;
         while (node instanceof IndexBranch branch) {
             int slot = branch.slotOf(key);
             path[depth] = branch;
             slots[depth++] = slot;
-            node = branch.child(slot);
+            node = branch.held(slot);
         }
-        return (IndexLeaf) node;
+        return node;
+    }
+
+    private IndexLeaf walkToLeaf(IndexNode reached, byte[] key) {
+        return (IndexLeaf) (reached instanceof SavedBranch unchanged ? walkOn(unchanged.branch(), key) : reached);
+    }
+
+    /** The leaf that the writer is at changes, so its branch is no longer what a checkpoint has. Before any node is replaced. */
+    private void noteChange() {
+        if (depth >= 2 && path[depth - 2].held(slots[depth - 2]) instanceof SavedBranch unchanged) {
+            savedChanged += unchanged.number() == SavedBranch.UNNUMBERED ? 0 : 1;
+            replaceNode(depth - 1, path[depth - 1]);
+        }
     }
 
     private void replaceLeaf(IndexLeaf leaf) {

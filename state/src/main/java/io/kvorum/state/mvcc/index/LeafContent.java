@@ -20,6 +20,7 @@ record LeafContent(
         int prefixLength,
         int @Nullable [] ends,
         int width,
+        int live,
         PackedRevisions revisions,
         RevisionChain @Nullable [] chains) {
     // The first number of each older revision; a zero ends the chain.

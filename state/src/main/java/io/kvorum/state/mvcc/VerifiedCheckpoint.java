@@ -1,0 +1,35 @@
+package io.kvorum.state.mvcc;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+
+/** A checkpoint whose checksum is right. */
+record VerifiedCheckpoint(CheckpointId id, CheckpointTrailer trailer) {
+    /**
+     * Reads the whole file in a pass of its own, since a damaged length could ask for all memory before the checksum is reached.
+     *
+     * @throws IOException says what is wrong with it
+     */
+    static VerifiedCheckpoint of(CheckpointFile file) throws IOException {
+        long size = file.size();
+        long left = size - CheckpointTrailer.BYTES - Integer.BYTES;
+        if (left <= 0) {
+            throw new IOException("it is cut off");
+        }
+        CRC32C crc = new CRC32C();
+        try (DataInputStream in = new DataInputStream(new CheckedInputStream(file.read(), crc))) {
+            byte[] buffer = new byte[IndexCheckpoint.BUFFER_BYTES];
+            for (; left > 0; left -= buffer.length) {
+                in.readFully(buffer, 0, (int) Math.min(left, buffer.length));
+            }
+            byte[] trailer = in.readNBytes(CheckpointTrailer.BYTES);
+            int sum = (int) crc.getValue();
+            if (in.readInt() != sum) {
+                throw new IOException("its checksum is wrong");
+            }
+            return new VerifiedCheckpoint(new CheckpointId(size, sum), CheckpointTrailer.decode(trailer));
+        }
+    }
+}

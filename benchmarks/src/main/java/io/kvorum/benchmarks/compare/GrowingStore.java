@@ -29,6 +29,9 @@ final class GrowingStore implements Trial {
     /** How long a start takes depends on what was written since the last checkpoint, so the slowest of several counts. */
     private static final int RESTARTS = 3;
 
+    /** Scattered puts last as long as so many other loads, to come near the next checkpoint of a large store. */
+    private static final int SCATTERED_LOADS = 6;
+
     private final List<Long> sizes;
     private final double seconds;
 
@@ -57,7 +60,7 @@ final class GrowingStore implements Trial {
                 long batches = (size - stored + Workload.BATCH_KEYS - 1) / Workload.BATCH_KEYS;
                 Measurement filling = fill(server, Workload.batchFill(stored, size), batches);
                 stored = size;
-                String keys = String.format(Locale.ROOT, ", %,d keys", size);
+                String keys = label(size);
                 results.add(new Result("fill" + keys, told(filling)));
                 results.add(new Result("get1000" + keys, load(server, Workload.bulkGets(1000, 100, size))));
                 results.add(new Result("range10000" + keys, load(server, Workload.ranges(RANGE_KEYS, 8, 4))));
@@ -72,8 +75,14 @@ final class GrowingStore implements Trial {
                 results.add(new Result("put1" + keys, load(server, Workload.puts(1, 1, PUT_KEYS))));
                 results.add(new Result("member" + keys, member(server)));
             }
+            // At the end only, since the history of these puts would stay in the larger stores.
+            results.add(new Result("scattered" + label(stored), scattered(server, stored)));
             return results;
         }
+    }
+
+    private static String label(long size) {
+        return String.format(Locale.ROOT, ", %,d keys", size);
     }
 
     private static Measurement fill(MeasuredServer server, Workload workload, long count) throws InterruptedException {
@@ -103,10 +112,7 @@ final class GrowingStore implements Trial {
         MeasuredMember member = server.members().get(0);
         for (int i = 0; i < RESTARTS; i++) {
             write(server);
-            long killed = System.nanoTime();
-            member.kill();
-            member.awaitEnd();
-            figures.merge(Figure.RECOVERY, secondsUntilRead(server, member, killed), Math::max);
+            figures.merge(Figure.RECOVERY, secondsOfRecovery(server, member), Math::max);
 
             write(server);
             long stopped = System.nanoTime();
@@ -122,6 +128,26 @@ final class GrowingStore implements Trial {
         try (LoadConnections connections = server.connect(puts.connections())) {
             new Driver(connections, server.pids()).closedLoop(puts, Long.MAX_VALUE, seconds);
         }
+    }
+
+    /** Puts all over the store: the worst case for checkpoints, and so for the start after them. */
+    private Map<Figure, Double> scattered(MeasuredServer server, long size) throws InterruptedException {
+        Map<Figure, Double> figures;
+        Workload puts = Workload.bulkPuts(1000, 100, size);
+        try (LoadConnections connections = server.connect(puts.connections())) {
+            Driver driver = new Driver(connections, server.pids());
+            figures = told(driver.closedLoop(puts, Long.MAX_VALUE, SCATTERED_LOADS * seconds));
+        }
+        figures.put(Figure.RECOVERY, secondsOfRecovery(server, server.members().get(0)));
+        figures.put(Figure.RESIDENT, mebibytes(ResidentMemory.of(server.pids()).bytes()));
+        return figures;
+    }
+
+    private static double secondsOfRecovery(MeasuredServer server, MeasuredMember member) throws InterruptedException {
+        long killed = System.nanoTime();
+        member.kill();
+        member.awaitEnd();
+        return secondsUntilRead(server, member, killed);
     }
 
     private static double secondsUntilRead(MeasuredServer server, MeasuredMember member, long begun) {

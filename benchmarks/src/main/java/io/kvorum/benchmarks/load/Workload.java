@@ -131,6 +131,17 @@ public record Workload(
                 connections);
     }
 
+    /** Puts to keys that {@link #bulkFill} has stored, in no order. */
+    public static Workload bulkPuts(int clients, int connections, long keys) {
+        IntFunction<ByteString> values = values(512);
+        return new Workload(
+                "put to " + keys + " keys, " + clients + " clients",
+                RawCalls.PUT,
+                n -> put(bulkKey(mix(n) % keys), values.apply((int) (n & 511))),
+                clients,
+                connections);
+    }
+
     /** Stores the keys of {@link #bulkFill} from number {@code from} to before {@code to}, {@link #BATCH_KEYS} in each transaction. */
     public static Workload batchFill(long from, long to) {
         IntFunction<ByteString> values = values(512);

@@ -76,6 +76,12 @@ final class TrialTest {
             }
             assertThat(comparison.figure("member" + keys, "fake", Figure.DISK)).isPresent();
         }
+        assertThat(comparison.figure("scattered, 3,000 keys", "fake", Figure.FAILURES))
+                .hasValue(0);
+        assertThat(comparison
+                        .figure("scattered, 3,000 keys", "fake", Figure.RECOVERY)
+                        .getAsDouble())
+                .isPositive();
         double small =
                 comparison.figure("put1000, 1,000 keys", "fake", Figure.RATE).getAsDouble();
         double large =

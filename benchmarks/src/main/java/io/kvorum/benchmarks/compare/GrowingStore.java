@@ -86,8 +86,14 @@ final class GrowingStore implements Trial {
     }
 
     private static Measurement fill(MeasuredServer server, Workload workload, long count) throws InterruptedException {
+        return drive(server, workload, count, FILL_SECONDS_MAX);
+    }
+
+    /** One load on connections of its own, until so many calls are made or the time is over. */
+    private static Measurement drive(MeasuredServer server, Workload workload, long count, double secondsMax)
+            throws InterruptedException {
         try (LoadConnections connections = server.connect(workload.connections())) {
-            return new Driver(connections, server.pids()).closedLoop(workload, count, FILL_SECONDS_MAX);
+            return new Driver(connections, server.pids()).closedLoop(workload, count, secondsMax);
         }
     }
 
@@ -124,20 +130,13 @@ final class GrowingStore implements Trial {
 
     /** Leaves the log with writes that the storage lacks, and the storage with rows that the checkpoint lacks. */
     private void write(MeasuredServer server) throws InterruptedException {
-        Workload puts = Workload.puts(1000, 100, PUT_KEYS);
-        try (LoadConnections connections = server.connect(puts.connections())) {
-            new Driver(connections, server.pids()).closedLoop(puts, Long.MAX_VALUE, seconds);
-        }
+        drive(server, Workload.puts(1000, 100, PUT_KEYS), Long.MAX_VALUE, seconds);
     }
 
     /** Puts all over the store: the worst case for checkpoints, and so for the start after them. */
     private Map<Figure, Double> scattered(MeasuredServer server, long size) throws InterruptedException {
-        Map<Figure, Double> figures;
         Workload puts = Workload.bulkPuts(1000, 100, size);
-        try (LoadConnections connections = server.connect(puts.connections())) {
-            Driver driver = new Driver(connections, server.pids());
-            figures = told(driver.closedLoop(puts, Long.MAX_VALUE, SCATTERED_LOADS * seconds));
-        }
+        Map<Figure, Double> figures = told(drive(server, puts, Long.MAX_VALUE, SCATTERED_LOADS * seconds));
         figures.put(Figure.RECOVERY, secondsOfRecovery(server, server.members().get(0)));
         figures.put(Figure.RESIDENT, mebibytes(ResidentMemory.of(server.pids()).bytes()));
         return figures;

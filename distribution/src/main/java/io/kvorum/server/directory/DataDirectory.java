@@ -93,14 +93,15 @@ public final class DataDirectory implements AutoCloseable {
     /** Files that are nobody's data are no obstacle: a log, certificates, what the programs around etcd keep there. */
     private static void refuseOthersData(Path directory, MemberPlaces places) throws IOException {
         if (EtcdTraces.areIn(places.member())) {
-            throw new ComponentException(directory + " is a data directory of etcd, which Kvorum does not read. To"
-                    + " take the data over, save a snapshot from the running etcd"
-                    + " (etcdctl snapshot save) and restore it into a new directory"
-                    + " (kvorum restore FILE)");
+            throw new ComponentException(directory
+                    + " is a data directory of etcd, which Kvorum does not read. Stop etcd and convert it with 'kvorumutl migrate "
+                    + directory + " --output=NEW_DIR', or save a snapshot"
+                    + " (etcdctl snapshot save) and restore it into a new directory (kvorum restore FILE)");
         }
         if (FormerLayout.hasLostIdentity(directory) || MemberPlaces.holdsFiles(places.of("storage"))) {
             throw new ComponentException(directory + " holds data of a member, but its file " + MemberPlaces.IDENTITY
-                    + " is missing. Bring it back, or choose another directory with --data-dir");
+                    + " is missing. Restore that file, choose another directory with --data-dir, or recover the data with"
+                    + " 'kvorumutl salvage " + directory + " --output=NEW_DIR'");
         }
     }
 

@@ -89,7 +89,9 @@ public record NodeIdentity(
             throw new NewerDataException(place + " has format " + format);
         }
         if (end < 0 || !checksum(text.substring(0, end)).equals(values.get("checksum"))) {
-            throw new ComponentException(place + " is damaged: its checksum is wrong");
+            throw new ComponentException(
+                    place
+                            + " is damaged: its checksum is wrong. Restore that file, or recover the data with 'kvorumutl salvage DATA_DIR --output=NEW_DIR'");
         }
         return new NodeIdentity(
                 Long.parseUnsignedLong(values.get("cluster-id"), 16),

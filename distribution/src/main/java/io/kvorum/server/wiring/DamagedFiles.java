@@ -7,8 +7,8 @@ import java.util.Optional;
 /** What the operator is told when log or storage found damage, whichever part it is and wherever it was met. */
 final class DamagedFiles {
     static final String REMEDY =
-            "; nothing damaged is served: replace this member by a new one with an empty directory,"
-                    + " or restore the backup if it is the only member";
+            "; replace this member with a new one that has an empty data directory. If it is the only member, restore a backup,"
+                    + " or recover the readable data with 'kvorumutl salvage DATA_DIR --output=NEW_DIR'";
 
     private DamagedFiles() {}
 

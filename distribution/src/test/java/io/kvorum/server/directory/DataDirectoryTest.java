@@ -123,7 +123,7 @@ final class DataDirectoryTest {
         assertThatThrownBy(this::open)
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContaining("data directory of etcd")
-                .hasMessageContaining("kvorum restore FILE");
+                .hasMessageContainingAll("kvorumutl migrate", "kvorum restore FILE");
         assertThat(namesBelow(parent.resolve("data"))).contains(file).noneMatch(name -> name.contains("kvorum"));
     }
 
@@ -188,7 +188,8 @@ final class DataDirectoryTest {
         Files.delete(parent.resolve("data/member/kvorum.identity"));
         assertThatThrownBy(this::open)
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("holds data of a member, but its file kvorum.identity is missing");
+                .hasMessageContainingAll(
+                        "holds data of a member, but its file kvorum.identity is missing", "kvorumutl salvage");
     }
 
     @Test

@@ -30,7 +30,8 @@ final class NodeIdentityTest {
             assertThatThrownBy(() -> NodeIdentity.decode(damaged, "/data/kvorum.identity"))
                     .as(damaged)
                     .isInstanceOf(ComponentException.class)
-                    .hasMessage("/data/kvorum.identity is damaged: its checksum is wrong");
+                    .hasMessageStartingWith("/data/kvorum.identity is damaged: its checksum is wrong")
+                    .hasMessageContaining("kvorumutl salvage");
         }
     }
 

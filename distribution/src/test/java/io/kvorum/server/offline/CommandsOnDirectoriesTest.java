@@ -62,7 +62,7 @@ final class CommandsOnDirectoriesTest {
         Path damaged = copy();
         assertThat(salvage("").out()).matches("""
                         made new for member [0-9a-f]+ of cluster [0-9a-f]+ at revision 8, from the storage
-                        nothing is lost
+                        no data loss detected
                         """);
         delete(directory.resolve("new"));
         delete(damaged.resolve("member/wal"));

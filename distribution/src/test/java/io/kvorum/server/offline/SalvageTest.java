@@ -1,6 +1,7 @@
 package io.kvorum.server.offline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.answer.Rows;
@@ -75,6 +76,34 @@ final class SalvageTest {
         assertThat(salvage(damaged).losses()).extracting(loss -> loss.kind()).containsExactly("end");
         assertThat(truth).containsAllEntriesOf(WrittenMember.history(directory.resolve("new")));
         serve(directory.resolve("new"));
+    }
+
+    @Test
+    void anEmptiedNewestSegmentStopsTheStartAndIsReportedAsALoss() throws IOException {
+        Path damaged = copy();
+        List<Path> segments = segments(damaged);
+        Path newest = segments.get(segments.size() - 1);
+        Files.write(newest, new byte[0]);
+
+        assertThat(salvage(damaged).losses()).extracting(loss -> loss.kind()).containsExactly("end");
+        assertThatThrownBy(() -> serve(damaged)).hasMessageContainingAll(newest.toString(), "kvorumutl salvage");
+    }
+
+    /** The records after the first damage are readable, which does not prove that the last of them is the last one written. */
+    @Test
+    void theEndOfADamagedLogIsNeverReportedAsComplete() throws IOException {
+        Path damaged = copy();
+        List<Path> segments = segments(damaged);
+        Files.delete(damaged.resolve("member/wal/FORMAT"));
+        Files.write(segments.get(segments.size() - 1), new byte[0]);
+
+        assertThat(salvage(damaged).losses()).extracting(loss -> loss.kind()).containsExactly("end");
+    }
+
+    private static List<Path> segments(Path data) throws IOException {
+        try (Stream<Path> all = Files.walk(data)) {
+            return all.filter(file -> file.toString().endsWith(".cq4")).sorted().toList();
+        }
     }
 
     @Test
@@ -268,8 +297,7 @@ final class SalvageTest {
                 files.stream().filter(one -> one.endsWith("data")).findFirst().orElse(files.get(0));
         Path file = random.nextBoolean() ? rows : files.get(random.nextInt(files.size()));
         long size = Files.size(file);
-        // That the last file of a log is gone, nothing tells: it may never have been made.
-        if (random.nextInt(10) == 0 && !file.toString().contains("wal")) {
+        if (random.nextInt(10) == 0) {
             Files.delete(file);
             return file + " deleted";
         }

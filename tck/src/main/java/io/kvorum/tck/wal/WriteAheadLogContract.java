@@ -19,9 +19,12 @@ import io.kvorum.tck.BrokenRule;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.KilledProcess;
 import io.kvorum.tck.ThreadedRuntime;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -124,6 +127,16 @@ public abstract class WriteAheadLogContract {
      */
     protected boolean damageSynced(Path directory) {
         return false;
+    }
+
+    /**
+     * The file that holds the newest record of a crashed log, all of whose records were synced. The test truncates, zeroes and
+     * deletes it.
+     *
+     * @return empty to skip that test
+     */
+    protected Optional<Path> newestFile(Path directory) {
+        return Optional.empty();
     }
 
     private static final Executor OTHER_THREAD = task -> new Thread(task, "other").start();
@@ -359,6 +372,34 @@ public abstract class WriteAheadLogContract {
         assertThatThrownBy(() -> session.openAfterCrash())
                 .isInstanceOf(WalCorruptionException.class)
                 .hasMessageMatching("(?s).*/.*\\d.*");
+    }
+
+    @Test
+    void required_wal5_lossOfTheNewestFileIsFatalAndNamed() throws IOException {
+        assumeTrue(durable(), "the log is not durable");
+        session.open();
+        List<WalRecord> synced = new ArrayList<>(session.appendMany(30, 100));
+        session.log().sync();
+        session.crashAndOpen();
+        synced.addAll(session.appendMany(30, 100));
+        session.log().sync();
+        session.crash();
+        Optional<Path> newest = newestFile(session.directory());
+        assumeTrue(newest.isPresent(), "newestFile is not overridden");
+        Path file = newest.orElseThrow();
+        byte[] content = Files.readAllBytes(file);
+
+        for (FileLoss loss : FileLoss.values()) {
+            loss.apply(file, content);
+            assertThatThrownBy(() -> session.openAfterCrash(), "opening the log after its newest file was %s", loss)
+                    .isInstanceOf(WalCorruptionException.class)
+                    .hasMessageContaining(file.getFileName().toString());
+        }
+
+        Files.write(file, content);
+        assertThat(session.openAfterCrash())
+                .as("records after the file was put back")
+                .isEqualTo(synced);
     }
 
     @Test

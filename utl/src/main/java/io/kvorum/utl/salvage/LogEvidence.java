@@ -12,21 +12,18 @@ import java.util.function.Consumer;
  *
  * @param runs of entries that follow one another, ascending
  * @param damage the first damage, with file and position; empty if the log is whole
- * @param endsDamaged whether nothing can be read behind that damage, so that nobody knows what was there
  */
-record LogEvidence(List<Run> runs, String damage, boolean endsDamaged) {
+record LogEvidence(List<Run> runs, String damage) {
     /** Entries from the first to the last one, both included. */
     record Run(long from, long to) {}
 
     /** Reads the whole log. */
     static LogEvidence of(StoppedMember member) {
         String damage = "";
-        long[] lastRecord = new long[2];
         try {
-            member.readLog((lsn, type, payload) -> lastRecord[0] = lsn);
+            member.readLog((lsn, type, payload) -> {});
         } catch (RuntimeException failure) {
             damage = Damage.in(failure);
-            member.rescueLog((lsn, type, payload) -> lastRecord[1] = lsn);
         }
         List<Run> runs = new ArrayList<>();
         read(member, 0, !damage.isEmpty(), entry -> {
@@ -38,7 +35,7 @@ record LogEvidence(List<Run> runs, String damage, boolean endsDamaged) {
                 runs.add(new Run(index, index));
             }
         });
-        return new LogEvidence(List.copyOf(runs), damage, !damage.isEmpty() && lastRecord[1] <= lastRecord[0]);
+        return new LogEvidence(List.copyOf(runs), damage);
     }
 
     /** Hands over the entries behind an index again; none where the log's algorithm says nothing of them. */

@@ -91,8 +91,13 @@ final class Losses {
                                     ? "all that was changed after the snapshot, also users and roles, as there is no log"
                                     : "what the log had behind the rows, as there is no log: up to ten seconds of changes")
                     .with("after", plan.to()));
-        } else if (log.endsDamaged()) {
-            all.add(Loss.of("end", "what the log had behind entry " + log.last() + ", if there was anything")
+        } else if (!log.damage().isEmpty()) {
+            // Only a log that opens can vouch for its end: readable records after the first damage do not rule out more
+            // damage.
+            all.add(Loss.of(
+                            "end",
+                            "any log entries after entry " + log.last() + ", because the log is damaged: "
+                                    + log.damage())
                     .with("after", log.last()));
         }
     }

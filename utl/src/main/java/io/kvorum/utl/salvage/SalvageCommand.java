@@ -84,7 +84,7 @@ public final class SalvageCommand {
                         + ", from "
                         + result.source());
         if (result.losses().isEmpty()) {
-            invocation.out().line("nothing is lost");
+            invocation.out().line("no data loss detected");
             return;
         }
         invocation.out().line("lost:");

@@ -5,6 +5,7 @@ import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
 import io.kvorum.wal.chronicle.file.FileWindow;
 import io.kvorum.wal.chronicle.file.SegmentFiles;
+import io.kvorum.wal.chronicle.file.SegmentLayout;
 import io.kvorum.wal.chronicle.record.RecordCursor;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import io.kvorum.wal.chronicle.record.TailScan;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Segments are read in order, each as far as its records are intact and dense. A later segment overrules what an
  * earlier one has at and above its first LSN. Where reading stops for good, all witnesses are asked what had been
- * durable: the mark of each segment, and each intact record behind the stop. If they know of more than was read, synced
+ * durable: the mark of each segment, each intact record behind the stop, and the {@link SyncCheckpoint}. If they know of more than was read, synced
  * records are damaged or missing and the log is refused (WAL-5); if not, what is behind the stop was never promised and
  * is dropped.
  */
@@ -34,6 +36,7 @@ final class LogRecovery {
     private final Path log;
     private final SegmentFiles files;
     private final long logIdentity;
+    private final SyncCheckpoint checkpoint;
     private final RecordVisitor replay;
     private final ByteBuffer buffer = FileWindow.newBuffer();
     private final List<FoundSegment> found = new ArrayList<>();
@@ -44,10 +47,11 @@ final class LogRecovery {
     private long stopPosition;
     private String stopReason = "";
 
-    LogRecovery(Path log, SegmentFiles files, long logIdentity, RecordVisitor replay) {
+    LogRecovery(Path log, SegmentFiles files, long logIdentity, SyncCheckpoint checkpoint, RecordVisitor replay) {
         this.log = log;
         this.files = files;
         this.logIdentity = logIdentity;
+        this.checkpoint = checkpoint;
         this.replay = replay;
     }
 
@@ -66,6 +70,7 @@ final class LogRecovery {
             }
             replayAll();
             requireNothingPromisedBehindStop();
+            requireCheckpointedSegment();
             makeDurable();
             deleteDropped();
             return kept;
@@ -148,6 +153,24 @@ final class LogRecovery {
         }
     }
 
+    /** The segment may have been released since, but only after a later one had synced records. */
+    private void requireCheckpointedSegment() {
+        long newest = newestWithRecords().map(Segment::number).orElse(0L);
+        if (newest < checkpoint.segment() || lastLsn < checkpoint.lsn()) {
+            throw new WalCorruptionException(
+                    "file " + SegmentLayout.file(SegmentLayout.directory(log, checkpoint.segment()))
+                            + " is missing, truncated or overwritten: the log was synced at least up to record "
+                            + checkpoint.lsn() + " in that file, but is readable only up to record " + lastLsn,
+                    null);
+        }
+    }
+
+    private Optional<Segment> newestWithRecords() {
+        return kept.stream()
+                .filter(segment -> segment.lastLsn() >= segment.firstLsn())
+                .reduce((older, newer) -> newer);
+    }
+
     private long scan(FoundSegment segment, long from) throws IOException {
         return segment.file() == null
                 ? 0
@@ -169,6 +192,10 @@ final class LogRecovery {
         }
         if (!kept.isEmpty() && lastLsn > marked) {
             kept.get(kept.size() - 1).writeMark(lastLsn);
+        }
+        Optional<Segment> newest = newestWithRecords();
+        if (newest.isPresent()) {
+            checkpoint.advance(newest.get().number(), newest.get().lastLsn());
         }
     }
 

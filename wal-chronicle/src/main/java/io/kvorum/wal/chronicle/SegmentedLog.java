@@ -40,6 +40,7 @@ final class SegmentedLog implements WriteAheadLog {
     private final Path directory;
     private final LogLock lock;
     private final SegmentList segments;
+    private final SyncCheckpoint checkpoint;
     private final SegmentSupply supply;
     private final LogSpace space;
     private final RecordEncoder encoder;
@@ -64,6 +65,7 @@ final class SegmentedLog implements WriteAheadLog {
             Path directory,
             LogLock lock,
             SegmentList segments,
+            SyncCheckpoint checkpoint,
             SegmentSupply supply,
             LogSpace space,
             RecordEncoder encoder,
@@ -74,6 +76,7 @@ final class SegmentedLog implements WriteAheadLog {
         this.directory = directory;
         this.lock = lock;
         this.segments = segments;
+        this.checkpoint = checkpoint;
         this.supply = supply;
         this.space = space;
         this.encoder = encoder;
@@ -218,6 +221,7 @@ final class SegmentedLog implements WriteAheadLog {
             throw new IllegalStateException("no segment has record " + target);
         }
         last.writeMark(target);
+        checkpoint.advance(last.number(), target);
     }
 
     @Override

@@ -62,7 +62,8 @@ final class SegmentedLogOpener implements WalOpener {
         }
         try {
             long identity = LogIdentity.of(directory, unchanged, () -> 0);
-            LogRecovery recovery = new LogRecovery(directory, unchanged, identity, records);
+            SyncCheckpoint checkpoint = SyncCheckpoint.read(directory, unchanged, identity);
+            LogRecovery recovery = new LogRecovery(directory, unchanged, identity, checkpoint, records);
             for (Segment segment : recovery.recover(segmentNumbers(directory))) {
                 segment.letGo();
             }
@@ -87,20 +88,22 @@ final class SegmentedLogOpener implements WalOpener {
     private WriteAheadLog open(Path directory, LogLock lock, RecordVisitor replay) throws IOException {
         long identity = LogIdentity.of(
                 directory, files, () -> context.runtime().secureRandom().nextLong());
+        SyncCheckpoint checkpoint = SyncCheckpoint.read(directory, files, identity);
         List<Long> numbers = segmentNumbers(directory);
-        long nextNumber = numbers.isEmpty() ? 1 : numbers.get(numbers.size() - 1) + 1;
+        long nextNumber = Math.max(checkpoint.segment(), numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1)) + 1;
         LogSpace space = new LogSpace();
         SegmentMaker maker = new SegmentMaker(directory, files, sizes.preallocate(), identity, nextNumber);
         SegmentSupply supply = new SegmentSupply(maker, sizes, files, directory, space, context.runtime());
         supply.request();
         try {
-            LogRecovery recovery = new LogRecovery(directory, files, identity, replay);
+            LogRecovery recovery = new LogRecovery(directory, files, identity, checkpoint, replay);
             SegmentList segments = new SegmentList();
             recovery.recover(numbers).forEach(segments::add);
             return new SegmentedLog(
                     directory,
                     lock,
                     segments,
+                    checkpoint,
                     supply,
                     space,
                     new RecordEncoder(identity),

@@ -11,6 +11,7 @@
  * <caption>Layout of the directory</caption>
  * <tr><td>{@code LOCK}</td><td>locked while the log is open; holds the pid of the process that has it</td></tr>
  * <tr><td>{@code FORMAT}</td><td>version of this layout and identity of the log</td></tr>
+ * <tr><td>{@code SYNCED}</td><td>the newest segment with synced records, so that its loss is detected</td></tr>
  * <tr><td>{@code seg-<n>}</td><td>segment n, 16 hexadecimal digits: one {@code .cq4} file, and
  * {@code metadata.cq4t}, which Chronicle needs while it appends and nobody reads later</td></tr>
  * </table>

@@ -8,6 +8,7 @@ import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The log keeps the rules that every log keeps. */
 class ChronicleLogContractTest extends WriteAheadLogContract {
@@ -75,6 +76,12 @@ class ChronicleLogContractTest extends WriteAheadLogContract {
         SegmentEditor.Place last = records.get(records.size() - 1);
         SegmentEditor.flip(last.file(), last.header() + RecordFormat.HEADER_BYTES + last.payloadLength() - 1);
         return true;
+    }
+
+    @Override
+    protected Optional<Path> newestFile(Path directory) {
+        List<SegmentEditor.Place> records = new SegmentEditor(directory).records();
+        return Optional.of(records.get(records.size() - 1).file());
     }
 
     @Override

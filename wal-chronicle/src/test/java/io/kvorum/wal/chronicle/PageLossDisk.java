@@ -41,6 +41,9 @@ final class PageLossDisk implements SegmentFiles {
         this.real = new OperatingSystemFiles(true, writing);
         this.log = log;
         this.lying = lying;
+        if (Files.exists(checkpoint())) {
+            durable.put(checkpoint(), Files.readAllBytes(checkpoint()));
+        }
         if (Files.isDirectory(log)) {
             for (Path segment : new SegmentEditor(log).segments()) {
                 syncedEntries.add(segment);
@@ -50,6 +53,10 @@ final class PageLossDisk implements SegmentFiles {
                 }
             }
         }
+    }
+
+    private Path checkpoint() {
+        return log.resolve("SYNCED");
     }
 
     /** Runs before each force and each write of a mark: where the power may go. */
@@ -62,6 +69,11 @@ final class PageLossDisk implements SegmentFiles {
         real.createDirectory(target);
         for (String name : List.of("FORMAT", "LOCK")) {
             Files.copy(log.resolve(name), target.resolve(name));
+        }
+        if (durable.containsKey(checkpoint())) {
+            Files.write(
+                    target.resolve(checkpoint().getFileName()),
+                    random.nextBoolean() ? durable.get(checkpoint()) : Files.readAllBytes(checkpoint()));
         }
         for (Path segment : new SegmentEditor(log).segments()) {
             if (syncedEntries.contains(segment) || random.nextBoolean()) {
@@ -179,8 +191,9 @@ final class PageLossDisk implements SegmentFiles {
     }
 
     @Override
-    public void replace(Path file, byte[] content) throws IOException {
+    public synchronized void replace(Path file, byte[] content) throws IOException {
         real.replace(file, content);
+        forced(file);
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class Segment {
         return lastLsn;
     }
 
-    long number() {
+    public long number() {
         return number;
     }
 

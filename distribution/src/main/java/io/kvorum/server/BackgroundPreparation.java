@@ -73,7 +73,7 @@ final class BackgroundPreparation {
                 prepare();
             }
         } catch (IOException failure) {
-            LOG.atInfo().addKeyValue("reason", failure.toString()).log("fast starts are not prepared");
+            LOG.atInfo().addKeyValue("reason", failure.toString()).log("failed to prepare fast startup");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -82,7 +82,7 @@ final class BackgroundPreparation {
     private void prepare() throws IOException, InterruptedException {
         LOG.atInfo()
                 .addKeyValue("directory", home.resolve("lib/prepared"))
-                .log("preparing fast starts in the background, once; --prepare-after=0s switches that off");
+                .log("preparing fast startup in the background (runs once; --prepare-after=0s disables it)");
         String launcher = home.resolve("bin/kvorum").toString();
         Process process = new ProcessBuilder(List.of("nice", "-n", "19", launcher, "prepare"))
                 .redirectErrorStream(true)
@@ -93,7 +93,7 @@ final class BackgroundPreparation {
         int status = process.waitFor();
         LOG.atInfo()
                 .addKeyValue("status", status)
-                .log(status == 0 ? "prepared fast starts" : "fast starts are not prepared");
+                .log(status == 0 ? "prepared fast startup" : "failed to prepare fast startup");
     }
 
     /** The launcher waits for a JVM, which would go on without it. */

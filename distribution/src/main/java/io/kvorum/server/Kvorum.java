@@ -203,7 +203,7 @@ public final class Kvorum implements AutoCloseable {
                 start.configuration().warnings().forEach(LOG::warn);
                 return start.configuration();
             }
-            throw new IllegalArgumentException("not a setting: one of " + given.keySet());
+            throw new IllegalArgumentException("unknown setting among " + given.keySet());
         }
 
         /** An algorithm without a log refuses the choice of one. */
@@ -218,9 +218,9 @@ public final class Kvorum implements AutoCloseable {
             List<KvorumPlugin> all = new ArrayList<>(PluginLoader.load(Kvorum.class.getClassLoader(), folder));
             all.addAll(plugins);
             if (all.isEmpty()) {
-                throw new ComponentException("the class path has the server without its parts: add the dependency"
-                        + " io.kvorum:kvorum-embedded, which brings all of them, or those that you want, such as"
-                        + " io.kvorum:kvorum-memory");
+                throw new ComponentException("the class path has the server but no plug-ins: add the dependency"
+                        + " io.kvorum:kvorum-embedded, which includes all of them, or only those you need,"
+                        + " such as io.kvorum:kvorum-memory");
             }
             return PluginRegistry.of(all);
         }
@@ -229,7 +229,7 @@ public final class Kvorum implements AutoCloseable {
             try {
                 return Files.createTempDirectory("kvorum-");
             } catch (IOException failure) {
-                throw new ComponentException("cannot make a temporary directory: " + failure, failure);
+                throw new ComponentException("cannot create a temporary directory: " + failure, failure);
             }
         }
     }

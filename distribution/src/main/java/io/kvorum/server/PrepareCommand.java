@@ -43,10 +43,11 @@ final class PrepareCommand {
                 train(arguments.subList(1, arguments.size()), arguments.get(0).equals(TRAINING));
             } else {
                 throw new ComponentException(
-                        "prepare takes no arguments but settings of the server, and needs its launcher");
+                        "prepare accepts only server settings as arguments, and must be run through the"
+                                + " kvorum launcher script");
             }
         } catch (IOException | GeneralSecurityException failure) {
-            throw new ComponentException("cannot prepare fast starts: " + failure, failure);
+            throw new ComponentException("cannot prepare fast startup: " + failure, failure);
         }
     }
 
@@ -76,7 +77,8 @@ final class PrepareCommand {
         Request request =
                 new ConfigurationSources(flags.toArray(String[]::new), Map.of()).read(InstalledPlugins::registry);
         if (!(request instanceof Request.Start start)) {
-            throw new ComponentException("prepare takes settings of the server, and no questions");
+            throw new ComponentException(
+                    "prepare accepts only server settings, not --help, --version or --print-config");
         }
         new EndingSignal().remember();
         try (Node member = Main.start(start.configuration(), SystemdNotice.of(Map.of()), started -> {})) {
@@ -94,7 +96,7 @@ final class PrepareCommand {
         try {
             Node.start(configuration).close();
         } catch (ComponentException failure) {
-            warn("restarts are not prepared", failure);
+            warn("failed to prepare fast restarts", failure);
         }
     }
 
@@ -103,7 +105,7 @@ final class PrepareCommand {
         try {
             ClusterTraining.run(directory);
         } catch (IOException | ComponentException | ConfigurationException failure) {
-            warn("starts in a cluster are not prepared", failure);
+            warn("failed to prepare fast startup for cluster members", failure);
         }
     }
 

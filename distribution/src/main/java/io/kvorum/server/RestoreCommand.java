@@ -33,17 +33,17 @@ final class RestoreCommand {
             Usage:
 
               kvorum restore FILE [flags]
-                Make the data directory of a new member from a snapshot file of etcd or Kvorum.
+                Create the data directory of a new member from an etcd or Kvorum snapshot file.
 
-            Flags of its own:
+            Flags:
 
               --skip-hash-check
-                Take a file without a checksum, such as member/snap/db of an etcd that is stopped, or what can be read of a damaged one.
+                Accept a file without a checksum, such as member/snap/db of a stopped etcd, or restore the readable part of a damaged file.
 
               --bump-revision <number> --mark-compacted
-                Raise the revision by this number, and compact all before: for clients that go on with watches from before.
+                Increase the revision by this number and compact all earlier ones, so that clients that resume old watches have to resynchronize.
 
-            The settings of a member, of which a restore needs --data-dir, --name and those that are called --initial-...:
+            A restore also takes the member's settings, and needs --data-dir, --name and the --initial-... flags. To list them:
             kvorum --help
             """;
 
@@ -86,11 +86,10 @@ final class RestoreCommand {
             }
         }
         if (file == null || file.toString().isEmpty()) {
-            throw new ComponentException(
-                    "restore needs the snapshot's file: kvorum restore FILE --data-dir=NEW_DIRECTORY");
+            throw new ComponentException("restore needs a snapshot file: kvorum restore FILE --data-dir=NEW_DIRECTORY");
         }
         if (markCompacted != bumpRevision > 0) {
-            throw new ComponentException(BUMP_REVISION + " and " + MARK_COMPACTED + " go together");
+            throw new ComponentException(BUMP_REVISION + " and " + MARK_COMPACTED + " must be used together");
         }
         // The member listens to nobody until it is started.
         settings.add("--peer-transport=none");
@@ -134,7 +133,9 @@ final class RestoreCommand {
     String run(Map<String, String> environment, Function<Optional<Path>, PluginRegistry> plugins) {
         Request request = new ConfigurationSources(settings.toArray(String[]::new), environment).read(plugins);
         if (!(request instanceof Request.Start start)) {
-            throw new ComponentException("restore takes settings of the server, and none that only print something");
+            throw new ComponentException(
+                    "restore accepts server settings, but not flags that only print something, such as"
+                            + " --version or --print-config");
         }
         Configuration configuration = start.configuration();
         try (SnapshotFile snapshot = SnapshotFile.open(file)) {

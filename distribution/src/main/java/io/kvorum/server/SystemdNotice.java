@@ -33,8 +33,8 @@ final class SystemdNotice {
         if (!socket.isEmpty() && !sendable) {
             LOG.atWarn()
                     .addKeyValue("socket", socket)
-                    .log("systemd waits for a notice that Kvorum cannot send on this platform, and will stop this"
-                            + " process; set Type=exec instead of Type=notify in the unit");
+                    .log("systemd expects a readiness notification that Kvorum cannot send on this platform,"
+                            + " and will stop this process; set Type=exec instead of Type=notify in the unit");
         }
         return new SystemdNotice(socket, sendable, environment.containsKey("INVOCATION_ID"));
     }
@@ -72,7 +72,7 @@ final class SystemdNotice {
                 ByteBuffer datagram =
                         ByteBuffer.allocateDirect(text.length).put(text).flip();
                 if (sender.sendToDomainSocket(datagram, 0, text.length, address) < text.length) {
-                    throw new IOException("nobody reads there");
+                    throw new IOException("the notification socket did not accept the message");
                 }
             } finally {
                 sender.close();
@@ -82,7 +82,7 @@ final class SystemdNotice {
                     .addKeyValue("state", state)
                     .addKeyValue("socket", socket)
                     .addKeyValue("error", failure.toString())
-                    .log("systemd could not be told");
+                    .log("failed to notify systemd");
         }
     }
 }

@@ -78,9 +78,9 @@ final class WarmUp {
         } catch (ExecutionException failure) {
             LOG.atInfo()
                     .addKeyValue("reason", failure.getCause().toString())
-                    .log("no warm-up: the first calls take longer");
+                    .log("warm-up failed; the first requests will be slower");
         } catch (TimeoutException late) {
-            LOG.debug("the warm-up ends by itself");
+            LOG.debug("stopped waiting for the warm-up; it finishes in the background");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -27,7 +27,7 @@ final class MissingPartsTest {
             Throwable failure =
                     catchThrowable(() -> builder.getClass().getMethod("start").invoke(builder));
             assertThat(failure.getCause())
-                    .hasMessageContaining("the server without its parts")
+                    .hasMessageContaining("the server but no plug-ins")
                     .hasMessageContaining("io.kvorum:kvorum-embedded");
         }
     }

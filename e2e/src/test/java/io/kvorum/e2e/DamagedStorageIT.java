@@ -49,7 +49,7 @@ final class DamagedStorageIT {
             }
             assertThat(server.exitStatus()).isEqualTo(1);
             assertThat(server.log())
-                    .contains("this member stops because it cannot keep its promises")
+                    .contains("stopping this member after a fatal error")
                     .containsPattern("file \\S+/data is damaged at position \\d+: .* replace this member");
         }
     }

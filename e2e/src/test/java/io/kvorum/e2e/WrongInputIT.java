@@ -124,7 +124,7 @@ final class WrongInputIT {
                         "--storage=memory",
                         "--listen-client-urls=http://127.0.0.1:0",
                         "--advertise-client-urls=http://127.0.0.1:0"))
-                .contains("log chronicle remembers when the process ends, but storage memory forgets");
+                .contains("log chronicle keeps its data when the process exits, but storage memory loses its data");
     }
 
     @Test

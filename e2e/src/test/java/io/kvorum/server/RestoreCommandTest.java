@@ -62,13 +62,13 @@ final class RestoreCommandTest {
 
     @Test
     void aFileIsNeeded() {
-        assertRefused("needs the snapshot's file", List.of("--name", "n1"));
-        assertRefused("needs the snapshot's file", List.of(""));
+        assertRefused("needs a snapshot file", List.of("--name", "n1"));
+        assertRefused("needs a snapshot file", List.of(""));
     }
 
     @Test
     void f169_aRevisionIsRaisedOnlyWithItsPastCompacted() throws IOException {
-        assertRefused("go together", List.of(file(new byte[512]), "--bump-revision=5"));
+        assertRefused("must be used together", List.of(file(new byte[512]), "--bump-revision=5"));
     }
 
     @Test
@@ -129,7 +129,7 @@ final class RestoreCommandTest {
         assertRefused("no snapshot", List.of(file(new byte[512]), "--skip-hash-check=true"));
         file(image());
         assertRefused("has no checksum", List.of(file, "--skip-hash-check=false"));
-        assertRefused("go together", List.of(file, "--mark-compacted=true"));
+        assertRefused("must be used together", List.of(file, "--mark-compacted=true"));
         assertRefused("has no checksum", List.of(file, "--bump-revision=5", "--mark-compacted=true"));
         assertRefused("--skip-hash-check=perhaps: must be true or false", List.of(file, "--skip-hash-check=perhaps"));
     }

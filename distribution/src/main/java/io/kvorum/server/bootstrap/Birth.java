@@ -42,16 +42,16 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
                 directory.write(known);
             }
             if (forced) {
-                LOG.warn(
-                        "--force-new-cluster makes this member the only one of its cluster; leave it out at the next start,"
-                                + " delete the data of all others, and add them as new members");
+                LOG.warn("--force-new-cluster makes this member the only member of its cluster; remove the"
+                        + " flag before the next restart, delete the data of all other members, and add them"
+                        + " again as new members");
             }
             return new Birth(known, forced ? new Bootstrap.ForceNew() : new Bootstrap.Restart());
         }
         directory.requireRestored();
         if (forced) {
-            throw new ComponentException("--force-new-cluster needs the data of a member that ran before, but "
-                    + directory.root() + " has none");
+            throw new ComponentException("--force-new-cluster needs the data of an existing member, but "
+                    + directory.root() + " has none; check --data-dir");
         }
         FirstStart first = new FirstStart(configuration, names, inquiry);
         boolean promised = known != null && known.stage() == Stage.PROMISED;
@@ -100,7 +100,7 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
         // What an attempt left that was cut short is overwritten.
         if (directory.identity().filter(known -> known.stage() != Stage.BEGUN).isPresent()) {
             throw new ComponentException(
-                    directory.root() + " belongs to a member already; restore into a new directory");
+                    directory.root() + " already contains a member's data; restore into a new directory");
         }
         if (directory.identity().isEmpty()) {
             refuseOldLog(directory);
@@ -111,8 +111,9 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
     /** Its entries would be applied to the restored state (T380). Only {@code --wal-dir} can lead to one. */
     private static void refuseOldLog(DataDirectory directory) {
         if (!directory.isEmpty("wal")) {
-            throw new ComponentException("there is a log in " + directory.of("wal")
-                    + " already; choose an empty directory with --wal-dir, or delete that one if nobody needs it");
+            throw new ComponentException(directory.of("wal")
+                    + " already contains a write-ahead log; choose an empty directory with --wal-dir, or"
+                    + " delete that log if it is no longer needed");
         }
     }
 
@@ -148,18 +149,18 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
     /** A first start that was cut short may be repeated with other settings, unless it left a log behind. */
     private static void refuseToBecomeAnother(NodeIdentity before, NodeIdentity now, DataDirectory directory) {
         if (before.stage() == Stage.PROMISED) {
-            throw new ComponentException("the first start of member " + before.memberId() + " of cluster "
-                    + Long.toHexString(before.clusterId()) + " in " + directory.root() + " was cut short after it may"
-                    + " have voted, and these settings would make it member " + now.memberId() + " of cluster "
-                    + Long.toHexString(now.clusterId()) + "; start it with the settings that it had, or choose another"
-                    + " directory with --data-dir");
+            throw new ComponentException("the first startup of member " + before.memberId() + " of cluster "
+                    + Long.toHexString(before.clusterId()) + " in " + directory.root()
+                    + " was interrupted after it may have voted, and the current settings"
+                    + " would make it member " + now.memberId() + " of cluster "
+                    + Long.toHexString(now.clusterId())
+                    + "; start it with its original settings, or choose another directory with --data-dir");
         }
         for (String log : List.of("wal", "consensus")) {
             if (!directory.isEmpty(log)) {
-                throw new ComponentException(
-                        "a start with other settings, which did not succeed, left or found a log in "
-                                + directory.of(log) + "; delete it together with " + directory.root()
-                                + " if it was not there before, else choose another directory with --data-dir");
+                throw new ComponentException("a failed startup with different settings left or found a log in "
+                        + directory.of(log) + "; if that startup created the log, delete it together with "
+                        + directory.root() + ", otherwise choose another directory with --data-dir");
             }
         }
     }

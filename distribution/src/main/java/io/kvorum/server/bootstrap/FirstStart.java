@@ -101,8 +101,8 @@ final class FirstStart {
     private void requireTransport(InitialCluster cluster) {
         int members = cluster.urlsByName().size();
         if (members > 1 && configuration.parts().peerTransport().isEmpty()) {
-            throw new ComponentException("the cluster has " + members + " members, but this one has no transport to"
-                    + " others; choose one with --peer-transport");
+            throw new ComponentException("the cluster has " + members
+                    + " members, but this member has no peer transport; select one with --peer-transport");
         }
     }
 

@@ -41,7 +41,7 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
             fits |= version.isPresent();
         }
         if (!fits) {
-            LOG.warn("no member of the cluster said which version the cluster has");
+            LOG.warn("no member reported the cluster version, so compatibility cannot be checked");
             throw new ComponentException("incompatible with current running cluster");
         }
     }

@@ -23,8 +23,9 @@ record AdvertisedAddresses(DefaultRoute route, Findings findings) {
         }
         Optional<String> host = route.address();
         if (host.isEmpty()) {
-            findings.warn("failed to detect default host: others are told " + value
-                    + ", which leads them to themselves; say where this member is reached with --" + advertised.name());
+            findings.warn("failed to detect default host: advertising " + value
+                    + ", which other machines resolve to themselves; set --" + advertised.name()
+                    + " to an address at which this member can be reached");
         }
         int port = URI.create(listening.urls().get(0)).getPort();
         String scheme = URI.create(value.urls().get(0)).getScheme();

@@ -156,7 +156,7 @@ final class ConfigurationReader {
     }
 
     private <T> void warnOfReplacement(ConfigKey<T> key, String name, Given value, T counts, String reason) {
-        findings.warn("--" + name + "=" + value.text() + " (" + value.origin() + ") counts as " + key.format(counts)
+        findings.warn("--" + name + "=" + value.text() + " (" + value.origin() + ") is treated as " + key.format(counts)
                 + ": " + reason);
     }
 
@@ -241,8 +241,8 @@ final class ConfigurationReader {
                 findings.refuse("--" + value.name() + " (" + value.origin() + ") belongs to the "
                         + owner.port().words() + " \"" + owner.name() + "\", "
                         + (useless
-                                ? "but the chosen --consensus has no use for any; leave the setting out"
-                                : "which is not chosen by --" + owner.port().flag()));
+                                ? "but the selected --consensus does not use one; remove the setting"
+                                : "which is not selected by --" + owner.port().flag()));
             }
         }
     }

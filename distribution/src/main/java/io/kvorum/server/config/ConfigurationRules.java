@@ -58,7 +58,8 @@ final class ConfigurationRules {
         try {
             TokenOptions options = TokenOptions.parse(values.get(UserSettings.AUTH_TOKEN));
             options.unknown()
-                    .forEach(name -> findings.warn("--auth-token has no option " + name + " for " + options.kind()));
+                    .forEach(name -> findings.warn(
+                            "--auth-token: ignoring unknown option " + name + " for token type " + options.kind()));
             if (options.isSigned()) {
                 TokenSetup.signed(options, System::currentTimeMillis);
             }
@@ -98,7 +99,7 @@ final class ConfigurationRules {
         requireAddresses(values.get(MemberSettings.LISTEN_PEER_URLS));
         for (String url : values.get(MemberSettings.LISTEN_PEER_URLS).urls()) {
             if (UrlList.isUnix(url)) {
-                findings.refuse("cannot listen on " + url + " for members: they are reached by host and port");
+                findings.refuse("cannot listen for peers on " + url + ": --listen-peer-urls needs a host and a port");
             }
         }
         requireAddresses(values.get(MemberSettings.LISTEN_CLIENT_URLS));

@@ -35,7 +35,8 @@ record FormerDirectories(Map<String, Given> given, Findings findings) {
         if (!former.equals(now) && !exists(now) && exists(former)) {
             builder.set(key, former);
             findings.warn("the data of this member is in the directory \"" + former
-                    + "\", as an earlier release read its name; stop the member and rename it to \"" + now + "\"");
+                    + "\", because an earlier release read the name differently; stop the member and rename"
+                    + " the directory to \"" + now + "\"");
         }
     }
 

@@ -18,10 +18,10 @@ final class HelpText {
                 Start a member.
 
               kvorum restore FILE [flags]
-                Make the data directory of a new member from a snapshot file of etcd or Kvorum.
+                Create the data directory of a new member from an etcd or Kvorum snapshot file.
 
               kvorum prepare
-                Make later starts faster; once after an installation, and after an update of Java.
+                Speed up later startups by building a CDS archive or AOT cache. Run it once after installing Kvorum or updating Java.
 
               kvorum --version
                 Show versions.
@@ -30,10 +30,10 @@ final class HelpText {
                 Show all flags.
 
               kvorum --print-config [flags]
-                Show each setting's value and where it comes from.
+                Show the value and the source of each setting.
 
               kvorum --config-file <path> [flags]
-                Take settings from a file too. Flags win over variables (KVORUM_NAME, ETCD_NAME), variables over the file.
+                Also read settings from a YAML file. Flags override environment variables (KVORUM_NAME, ETCD_NAME), which override the file.
             """;
 
     private final SettingTable table;
@@ -87,7 +87,7 @@ final class HelpText {
         if (standing instanceof Standing.Ignored ignored) {
             text.append("    Accepted and ignored: ").append(ignored.why()).append(".\n");
         } else if (standing instanceof Standing.Always always) {
-            text.append("    Always so: ").append(always.why()).append(".\n");
+            text.append("    Always in effect: ").append(always.why()).append(".\n");
         }
     }
 }

@@ -14,7 +14,7 @@ record IgnoredSettings(Findings findings) {
     /** @param value what holds now */
     void look(Setting setting, EffectiveSetting value) {
         if (setting.standing() instanceof Standing.Ignored ignored && asksForMore(setting.key(), value.text())) {
-            findings.warn("--" + setting.name() + "=" + value.text() + " (" + value.origin() + ") changes nothing: "
+            findings.warn("--" + setting.name() + "=" + value.text() + " (" + value.origin() + ") has no effect: "
                     + ignored.why());
         }
     }
@@ -27,7 +27,7 @@ record IgnoredSettings(Findings findings) {
         for (FeatureGate gate : gates.changed()) {
             gate.whyIgnored()
                     .ifPresent(why -> findings.warn("--" + TuningSettings.FEATURE_GATES.name() + "=" + gate.etcdName()
-                            + "=" + gates.isOpen(gate) + " changes nothing: " + why));
+                            + "=" + gates.isOpen(gate) + " has no effect: " + why));
         }
     }
 }

@@ -40,7 +40,8 @@ record PartChoice(
         List<Part> clients = new ArrayList<>();
         String[] names = values.get(PartSettings.CLIENT_TRANSPORTS).split(",");
         if (names.length == 0) {
-            findings.refuse("--" + PartSettings.CLIENT_TRANSPORTS.name() + " names none, and clients need one");
+            findings.refuse(
+                    "--" + PartSettings.CLIENT_TRANSPORTS.name() + " is empty; name at least one client transport");
         }
         for (String name : names) {
             Part client = choose(Port.CLIENT_TRANSPORT, name.strip());
@@ -91,8 +92,8 @@ record PartChoice(
     }
 
     private Optional<Part> noLog(Part consensus) {
-        refuseUseless(consensus, PartSettings.WAL, "keeps no log");
-        refuseUseless(consensus, MemberSettings.WAL_DIR, "keeps no log");
+        refuseUseless(consensus, PartSettings.WAL, "does not use a write-ahead log");
+        refuseUseless(consensus, MemberSettings.WAL_DIR, "does not use a write-ahead log");
         return Optional.empty();
     }
 
@@ -106,7 +107,7 @@ record PartChoice(
             return Optional.empty();
         }
         if (consensus != null && !consensus.call(() -> ((ConsensusFactory) consensus.factory()).allowsOtherMembers())) {
-            refuseUseless(consensus, PartSettings.PEER_TRANSPORT, "knows no other members");
+            refuseUseless(consensus, PartSettings.PEER_TRANSPORT, "does not use a peer transport");
             return Optional.empty();
         }
         boolean there = registry.parts(Port.PEER_TRANSPORT).stream()
@@ -132,8 +133,8 @@ record PartChoice(
         Given useless = given.get(key.name());
         if (useless != null) {
             findings.refuse("--" + key.name() + "=" + useless.text() + " (" + useless.origin()
-                    + ") is of no use: the consensus algorithm \"" + consensus.name() + "\" " + why
-                    + "; leave the setting out, or choose another algorithm with --" + Port.CONSENSUS.flag());
+                    + ") cannot be used: the consensus algorithm \"" + consensus.name() + "\" " + why
+                    + "; remove the setting, or select another algorithm with --" + Port.CONSENSUS.flag());
         }
     }
 }

@@ -50,9 +50,9 @@ record RoomForRequests(
     private void requireEnough(ConfigKey<Long> setting, Given value, long needed) {
         long there = setting.parse(value.text());
         if (there < needed) {
-            findings.refuse("--" + value.name() + "=" + there + " is too small for requests of --max-request-bytes="
-                    + requestBytes + ": leave it out, set it to at least " + needed
-                    + ", or allow smaller requests only");
+            findings.refuse("--" + value.name() + "=" + there + " is too small for --max-request-bytes="
+                    + requestBytes + ": remove the setting, set it to at least " + needed
+                    + ", or lower --max-request-bytes");
         }
     }
 
@@ -63,7 +63,8 @@ record RoomForRequests(
             effective.put(name, new EffectiveSetting(name, Long.toString(needed), Origin.REQUEST_SIZE));
         } catch (IllegalArgumentException outOfBounds) {
             findings.refuse("--max-request-bytes=" + requestBytes + " is too large for the "
-                    + part.port().words() + " \"" + part.name() + "\": --" + name + " would be " + needed + " and "
+                    + part.port().words()
+                    + " \"" + part.name() + "\": --" + name + " would have to be " + needed + ", but it "
                     + outOfBounds.getMessage());
         }
     }

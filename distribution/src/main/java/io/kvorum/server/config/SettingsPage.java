@@ -25,12 +25,14 @@ public final class SettingsPage {
         StringBuilder page = new StringBuilder("""
                 # Settings
 
-                A setting is a flag (`--name=n1`, or with one dash), a variable (`KVORUM_NAME`, or etcd's `ETCD_NAME`) or a key of the YAML
-                file that `--config-file` names. Flags win over variables, `KVORUM_` over `ETCD_`, and variables over the file.
-                `--print-config` shows each value and where it comes from.
+                This page lists all server settings. Each can be given as a flag (`--name=n1`; a single dash also works), as an environment
+                variable (`KVORUM_NAME`, or etcd's `ETCD_NAME`), or as a key in the YAML file named by `--config-file`.
+                Flags override environment variables, `KVORUM_` variables override `ETCD_` ones, and variables override the file.
+                `--print-config` shows the value and the source of each setting.
 
-                In the file, a key is named like its flag unless the table says otherwise, and durations of etcd's settings are whole
-                nanoseconds, as for etcd. Settings that are **ignored** are accepted and change nothing; a warning at the start says so.
+                In the file, a key has the same name as its flag unless the table gives another. As in etcd, the file takes the durations of
+                etcd's settings as integer nanoseconds. Settings marked **Ignored** are accepted but have no effect, and the server logs a
+                warning about them at startup.
                 """);
         for (SettingGroup group : SettingGroup.values()) {
             page.append("\n## ").append(group.title()).append("\n\n").append(HEAD);
@@ -47,12 +49,12 @@ public final class SettingsPage {
         if (setting.standing() instanceof Standing.Ignored ignored) {
             meaning += " **Ignored**: " + ignored.why() + ".";
         } else if (setting.standing() instanceof Standing.Always always) {
-            meaning += " **Always so**: " + always.why() + ".";
+            meaning += " **Always in effect**: " + always.why() + ".";
         }
         String inFile = setting.fileKey()
                 .filter(key -> !key.equals(setting.name()))
-                .map(key -> " File: `" + key + "`.")
-                .orElse(setting.fileKey().isEmpty() ? " Not in the file." : "");
+                .map(key -> " Key in the file: `" + key + "`.")
+                .orElse(setting.fileKey().isEmpty() ? " Not available in the configuration file." : "");
         appendKey(page, setting.name(), setting.key(), meaning + inFile);
     }
 
@@ -79,7 +81,7 @@ public final class SettingsPage {
     }
 
     private static <T> void appendKey(StringBuilder page, String name, ConfigKey<T> key, String meaning) {
-        String value = key.usualDefault().map(key::format).orElse("must be given");
+        String value = key.usualDefault().map(key::format).orElse("required");
         page.append("| `").append(name).append("` | ");
         page.append(key.type().replace("|", "\\|")).append(" | ");
         page.append(value.isEmpty() ? "" : "`" + value.replace("|", "\\|") + "` ");

@@ -32,10 +32,10 @@ record Library(String group, String artifact, String version) {
     String remedy() {
         String bom = BOMS.get(group);
         String[] name = (bom == null ? group + ":" + artifact : bom).split(":");
-        return "Add this to your POM; if that has a <dependencyManagement> already, the <dependency> comes first in it: "
-                + "<dependencyManagement><dependencies><dependency><groupId>" + name[0]
-                + "</groupId><artifactId>" + name[1] + "</artifactId><version>" + version + "</version>"
-                + (bom == null ? "" : "<type>pom</type><scope>import</scope>")
+        return "Add this to your POM; if it already has a <dependencyManagement> section, put the"
+                + " <dependency> first in it: <dependencyManagement><dependencies><dependency><groupId>"
+                + name[0] + "</groupId><artifactId>" + name[1] + "</artifactId><version>" + version
+                + "</version>" + (bom == null ? "" : "<type>pom</type><scope>import</scope>")
                 + "</dependency></dependencies></dependencyManagement>";
     }
 }

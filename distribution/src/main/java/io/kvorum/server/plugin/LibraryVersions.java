@@ -67,8 +67,9 @@ final class LibraryVersions {
     /** A library that is on the class path in another version, with the folders of its classes. */
     private record Replaced(Library library, String version, Set<String> folders) {
         String remedy() {
-            return "The class path has " + library.artifact() + " " + version + ", and this server was built with "
-                    + library.version() + ": a parent or a BOM of your build manages it. " + library.remedy();
+            return "The class path has " + library.artifact() + " " + version
+                    + ", but this server was built with " + library.version()
+                    + ": a parent POM or a BOM in your build overrides the version. " + library.remedy();
         }
     }
 

@@ -20,8 +20,8 @@ public final class Misfit {
     private static final Pattern SHARED = Pattern.compile("io\\.kvorum\\.(?:spi|api|server)\\.");
 
     private static final String REMEDY_FOR_OLD =
-            ". It was built for another version of what it calls: use a build of it for this"
-                    + " server, whose plug-in interface is " + SpiVersion.format(SpiVersion.CURRENT);
+            ". It was compiled against a different version of the code it calls: use a build of the"
+                    + " plug-in for this server, whose SPI version is " + SpiVersion.format(SpiVersion.CURRENT);
 
     private Misfit() {}
 
@@ -86,11 +86,11 @@ public final class Misfit {
     private static Optional<String> missingClass(Throwable broken, ClassLoader loader) {
         for (Throwable cause = broken; cause != null; cause = cause.getCause()) {
             if (cause instanceof NoClassDefFoundError && isClassName(cause.getMessage())) {
-                return Optional.of(
-                        "it needs the class " + cause.getMessage().replace('/', '.') + ", which is not there."
-                                + (loader instanceof PluginClassLoader
-                                        ? " A plug-in with libraries is a folder with all their jars"
-                                        : " The class path lacks the library that has it"));
+                return Optional.of("it needs the class " + cause.getMessage().replace('/', '.')
+                        + ", which was not found."
+                        + (loader instanceof PluginClassLoader
+                                ? " Install a plug-in that needs libraries as a directory with all of their jars"
+                                : " Add the library that contains it to the class path"));
             }
         }
         return Optional.empty();
@@ -102,7 +102,7 @@ public final class Misfit {
             root = root.getCause();
         }
         if (root instanceof NoClassDefFoundError || root instanceof ClassNotFoundException) {
-            return "the class " + String.valueOf(root.getMessage()).replace('/', '.') + " is not there";
+            return "the class " + String.valueOf(root.getMessage()).replace('/', '.') + " was not found";
         }
         String words = root == broken && root.getMessage() != null ? root.getMessage() : root.toString();
         return words.replaceFirst("\\.+$", "");

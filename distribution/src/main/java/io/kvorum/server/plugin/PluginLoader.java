@@ -48,7 +48,7 @@ public final class PluginLoader {
         List<KvorumPlugin> found = loadServices(new PluginClassLoader(entry, jars, server), entry.toString());
         if (found.isEmpty()) {
             throw new ComponentException(
-                    entry + " is in the folder of plug-ins but names no plug-in in META-INF/services/"
+                    entry + " is in the plug-in directory but declares no plug-in in META-INF/services/"
                             + KvorumPlugin.class.getName());
         }
         return found;
@@ -71,7 +71,7 @@ public final class PluginLoader {
 
     private static List<Path> entries(Path folder) {
         if (!Files.isDirectory(folder)) {
-            throw new ComponentException("the folder of plug-ins " + folder + " (--plugin-dir) does not exist");
+            throw new ComponentException("the plug-in directory " + folder + " (--plugin-dir) does not exist");
         }
         return list(folder).stream()
                 .filter(entry -> isJar(entry)
@@ -92,7 +92,7 @@ public final class PluginLoader {
             return entries.sorted().toList();
         } catch (IOException unreadable) {
             throw new ComponentException(
-                    "the folder of plug-ins " + folder + " cannot be read: " + unreadable, unreadable);
+                    "the plug-in directory " + folder + " cannot be read: " + unreadable, unreadable);
         }
     }
 
@@ -100,7 +100,7 @@ public final class PluginLoader {
         try {
             return jar.toUri().toURL();
         } catch (MalformedURLException impossible) {
-            throw new IllegalStateException("a file has a URL", impossible);
+            throw new IllegalStateException("cannot convert a file path to a URL", impossible);
         }
     }
 }

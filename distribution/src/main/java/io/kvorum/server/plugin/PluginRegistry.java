@@ -64,8 +64,8 @@ public final class PluginRegistry {
 
     private static void requireFittingVersion(KvorumPlugin plugin) {
         if (!SpiVersion.accepts(plugin.spiVersion())) {
-            throw new ComponentException("plug-in " + plugin.name() + " was built for version "
-                    + SpiVersion.format(plugin.spiVersion()) + " of the plug-in interface, but this server has "
+            throw new ComponentException("plug-in " + plugin.name() + " was built for SPI version "
+                    + SpiVersion.format(plugin.spiVersion()) + ", but this server has "
                     + SpiVersion.format(SpiVersion.CURRENT) + "; use a build of the plug-in for this server");
         }
     }
@@ -73,9 +73,9 @@ public final class PluginRegistry {
     private static void add(Map<String, Part> named, Part part) {
         Part other = named.putIfAbsent(part.name(), part);
         if (other != null) {
-            throw new ComponentException("the " + part.port().words() + " \"" + part.name()
-                    + "\" is offered by two plug-ins, " + other.plugin() + " and " + part.plugin()
-                    + "; remove one of them");
+            throw new ComponentException(
+                    "the " + part.port().words() + " \"" + part.name() + "\" is provided by two plug-ins, "
+                            + other.plugin() + " and " + part.plugin() + "; remove one of them");
         }
     }
 
@@ -99,13 +99,13 @@ public final class PluginRegistry {
     public Part choose(Port port, String name) {
         if (name.isEmpty()) {
             throw new ComponentException(
-                    "no " + port.words() + " is chosen: give --" + port.flag() + " with one of: " + known(port));
+                    "no " + port.words() + " is selected: set --" + port.flag() + " to one of: " + known(port));
         }
         Part part = parts.get(port).get(name);
         if (part == null) {
-            throw new ComponentException(
-                    "there is no " + port.words() + " named \"" + name + "\" (--" + port.flag() + "); known are: "
-                            + known(port) + "; others are plug-ins, which the server finds in its folder plugins");
+            throw new ComponentException("there is no " + port.words() + " named \"" + name + "\" (--" + port.flag()
+                    + "); available: " + known(port)
+                    + "; to add another, install its plug-in in the plugins directory");
         }
         return part;
     }
@@ -113,7 +113,8 @@ public final class PluginRegistry {
     private String known(Port port) {
         Map<String, Part> named = parts.get(port);
         return named.isEmpty()
-                ? "none, as no plug-in that offers one was found; io.kvorum:kvorum-embedded brings those of Kvorum"
+                ? "none, because no plug-in provides one; the dependency"
+                        + " io.kvorum:kvorum-embedded includes Kvorum's own"
                 : named.keySet().stream().collect(Collectors.joining(", "));
     }
 }

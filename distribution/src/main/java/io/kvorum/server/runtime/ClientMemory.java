@@ -21,12 +21,15 @@ public final class ClientMemory {
         NodeMetrics metrics = (NodeMetrics) runtime.metrics();
         MemoryBudget budget = runtime.clientMemory();
         metrics.gauge(
-                "kvorum_client_memory_bytes", "Memory that requests and answers of clients take now.", budget::taken);
-        metrics.gauge("kvorum_client_memory_limit_bytes", "Memory that clients may take together.", budget::bytesMax);
-        metrics.gauge("kvorum_client_memory_waiting", "Answers that wait for memory.", budget::waiting);
+                "kvorum_client_memory_bytes", "Memory currently used by client requests and responses.", budget::taken);
+        metrics.gauge(
+                "kvorum_client_memory_limit_bytes",
+                "Memory limit for all client requests and responses.",
+                budget::bytesMax);
+        metrics.gauge("kvorum_client_memory_waiting", "Number of responses waiting for memory.", budget::waiting);
         metrics.counterFrom(
                 "kvorum_client_memory_refused_total",
-                "How often a request or an answer got no memory at once.",
+                "Number of times that memory for a request or response was not immediately available.",
                 budget::refused);
     }
 }

@@ -20,19 +20,19 @@ public final class JvmMetrics {
         memory(metrics, "nonheap", MemoryMXBean::getNonHeapMemoryUsage);
         metrics.gauge(
                 "jvm_threads_current",
-                "Threads that live.",
+                "Number of live threads.",
                 () -> ManagementFactory.getThreadMXBean().getThreadCount());
         metrics.gauge(
                 "jvm_classes_currently_loaded",
-                "Classes in use.",
+                "Number of classes currently loaded.",
                 () -> ManagementFactory.getClassLoadingMXBean().getLoadedClassCount());
         metrics.counterFrom(
                 "jvm_gc_collections_total",
-                "Garbage collections.",
+                "Number of garbage collections.",
                 () -> sumOfCollectors(GarbageCollectorMXBean::getCollectionCount));
         metrics.counterFrom(
                 "jvm_gc_seconds_total",
-                "Time that garbage collections took.",
+                "Time spent in garbage collection.",
                 () -> sumOfCollectors(GarbageCollectorMXBean::getCollectionTime) / 1_000.0);
     }
 
@@ -46,13 +46,13 @@ public final class JvmMetrics {
                 "jvm_memory_used_bytes", "Memory in use.", () -> usage(area).getUsed(), "area", name);
         metrics.gauge(
                 "jvm_memory_committed_bytes",
-                "Memory that the JVM has from the operating system.",
+                "Memory committed to the JVM by the operating system.",
                 () -> usage(area).getCommitted(),
                 "area",
                 name);
         metrics.gauge(
                 "jvm_memory_max_bytes",
-                "Memory that the JVM may take; -1 without a limit.",
+                "Maximum memory that the JVM may use; -1 if there is no limit.",
                 () -> usage(area).getMax(),
                 "area",
                 name);

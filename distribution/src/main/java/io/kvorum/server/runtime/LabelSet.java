@@ -21,7 +21,7 @@ final class LabelSet implements Comparable<LabelSet> {
 
     static LabelSet of(String... labels) {
         if (labels.length % 2 != 0) {
-            throw new IllegalArgumentException("labels come in pairs of name and value");
+            throw new IllegalArgumentException("labels must be name and value pairs");
         }
         Map<String, String> sorted = new TreeMap<>();
         for (int i = 0; i < labels.length; i += 2) {

@@ -40,7 +40,7 @@ final class NodeMetrics implements Metrics {
         for (int i = 1; i < buckets.length; i++) {
             if (!(buckets[i - 1] < buckets[i])) {
                 throw new IllegalArgumentException(
-                        "buckets of " + name + " do not ascend: " + Arrays.toString(buckets));
+                        "the buckets of " + name + " are not in ascending order: " + Arrays.toString(buckets));
             }
         }
         return family(name, help, MeterType.HISTOGRAM).histogram(LabelSet.of(labels), buckets.clone());
@@ -49,12 +49,13 @@ final class NodeMetrics implements Metrics {
     private MeterFamily family(String name, String help, MeterType type) {
         MeterFamily family = families.computeIfAbsent(name, absent -> {
             if (!NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException("not a metric's name: " + name);
+                throw new IllegalArgumentException("invalid metric name: " + name);
             }
             return new MeterFamily(name, help, type);
         });
         if (family.type() != type) {
-            throw new IllegalStateException(name + " is a " + family.type() + " already and cannot be a " + type);
+            throw new IllegalStateException(
+                    name + " is already registered as a " + family.type() + " and cannot be a " + type);
         }
         return family;
     }

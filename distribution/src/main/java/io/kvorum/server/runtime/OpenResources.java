@@ -54,13 +54,13 @@ public final class OpenResources implements AutoCloseable {
                     .ifPresent(failure -> LOG.atWarn()
                             .setCause(failure)
                             .addKeyValue("part", resource.name())
-                            .log("a part could not be closed"));
+                            .log("failed to close a component"));
         } catch (CompletionException overdue) {
             LOG.atError()
                     .setCause(whereItIs(closer))
                     .addKeyValue("part", resource.name())
                     .addKeyValue("limit", resource.limit())
-                    .log("a part does not come to an end with closing; the others are closed without it");
+                    .log("timed out closing a component; closing the remaining ones");
         }
     }
 
@@ -74,7 +74,7 @@ public final class OpenResources implements AutoCloseable {
     }
 
     private static Throwable whereItIs(Thread thread) {
-        Throwable place = new IllegalStateException("it waits here");
+        Throwable place = new IllegalStateException("stack trace of the blocked thread");
         place.setStackTrace(thread.getStackTrace());
         return place;
     }

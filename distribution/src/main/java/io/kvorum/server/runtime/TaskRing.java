@@ -18,7 +18,7 @@ final class TaskRing {
 
     TaskRing(int capacity) {
         if (capacity < 1 || capacity > 1 << 24) {
-            throw new IllegalArgumentException("a lane holds 1 to 16,777,216 tasks, not " + capacity);
+            throw new IllegalArgumentException("lane capacity must be 1 to 16,777,216 tasks, not " + capacity);
         }
         this.capacity = capacity;
         int length = capacity == 1 ? 1 : Integer.highestOneBit(capacity - 1) << 1;

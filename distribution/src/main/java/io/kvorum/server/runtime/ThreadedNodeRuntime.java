@@ -117,16 +117,16 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
         if (kind == LaneKind.CALLS) {
             passedByCalls.add(lane);
         }
-        metrics.gauge("kvorum_lane_depth", "Tasks that wait in a lane.", lane::depth, "lane", name);
+        metrics.gauge("kvorum_lane_depth", "Number of tasks queued in a lane.", lane::depth, "lane", name);
         metrics.counterFrom(
                 "kvorum_lane_busy_seconds_total",
-                "Time in which a lane ran tasks.",
+                "Time that a lane spent running tasks.",
                 () -> lane.busyNanoseconds() / 1e9,
                 "lane",
                 name);
         metrics.counterFrom(
                 "kvorum_lane_refused_total",
-                "Tasks that a lane did not take, as too many waited.",
+                "Number of tasks rejected because a lane's queue was full.",
                 lane::refusals,
                 "lane",
                 name);

@@ -37,7 +37,7 @@ final class ClaimsReader implements Deserializer<Map<String, ?>> {
     @Override
     public Map<String, ?> deserialize(Reader reader) {
         if (!(json.deserialize(reader) instanceof Map<?, ?> content)) {
-            throw new SerialException("no JSON object");
+            throw new SerialException("not a JSON object");
         }
         Map<String, Object> claims = new HashMap<>();
         content.forEach((name, value) -> {

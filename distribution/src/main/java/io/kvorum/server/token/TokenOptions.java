@@ -25,8 +25,8 @@ public record TokenOptions(String kind, Map<String, String> options) {
         for (int i = 1; i < parts.length; i++) {
             String[] pair = parts[i].split("=", -1);
             if (pair.length != 2 || options.putIfAbsent(pair[0], pair[1]) != null) {
-                throw new IllegalArgumentException(
-                        "auth: invalid auth options (--auth-token: \"" + parts[i] + "\" must be name=value, and once)");
+                throw new IllegalArgumentException("auth: invalid auth options (--auth-token: \"" + parts[i]
+                        + "\" must have the form name=value and appear only once)");
             }
         }
         if (!Set.of("", "simple", "jwt").contains(parts[0])) {

@@ -23,7 +23,7 @@ public final class TokenSetup {
     private static final String SETTING = "--auth-token";
     private static final Duration LIFETIME = Duration.ofMinutes(5);
     private static final ConfigKey<Duration> DURATION =
-            ConfigKey.duration(TokenOptions.LIFETIME, LIFETIME, "How long a token lives.");
+            ConfigKey.duration(TokenOptions.LIFETIME, LIFETIME, "Time after which a token expires.");
 
     private TokenSetup() {}
 
@@ -50,7 +50,7 @@ public final class TokenSetup {
             }
         } catch (InvalidKeyException weak) {
             throw new IllegalArgumentException(
-                    SETTING + ": the key does not fit sign-method=" + name + ": " + weak.getMessage(), weak);
+                    SETTING + ": the key is not suitable for sign-method=" + name + ": " + weak.getMessage(), weak);
         }
         return tokens;
     }
@@ -82,7 +82,7 @@ public final class TokenSetup {
         int needed = Integer.parseInt(method.substring(2)) / Byte.SIZE;
         if (secret.length < needed) {
             throw new IllegalArgumentException(SETTING + ": the secret in priv-key has " + secret.length
-                    + " bytes, and " + method + " needs " + needed + " that nobody can guess");
+                    + " bytes, but " + method + " needs at least " + needed + " random bytes");
         }
         SecretKey key = Keys.hmacShaKeyFor(secret);
         return new KeyPair(Optional.of(key), key);
@@ -92,8 +92,8 @@ public final class TokenSetup {
         Optional<PrivateKey> signing = file(options, TokenOptions.PRIVATE_KEY).map(SigningKeys::privateKey);
         Optional<PublicKey> verifying = file(options, TokenOptions.PUBLIC_KEY)
                 .map(file -> SigningKeys.publicKey(file)
-                        .orElseThrow(
-                                () -> new IllegalArgumentException(file + " has no public key and no certificate")));
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                file + " contains neither a public key nor a certificate")));
         if (verifying.isEmpty()) {
             verifying = file(options, TokenOptions.PRIVATE_KEY).flatMap(SigningKeys::publicKey);
         }
@@ -108,6 +108,6 @@ public final class TokenSetup {
 
     private static IllegalArgumentException noKey() {
         return new IllegalArgumentException("auth: missing key data (" + SETTING
-                + " needs priv-key=<file>, or pub-key=<file> for a member that only reads tokens)");
+                + " needs priv-key=<file>, or pub-key=<file> for a member that only verifies tokens)");
     }
 }

@@ -55,7 +55,7 @@ record ConsensusParts(Configuration configuration, DataDirectory directory, Birt
         configuration.effective().stream()
                 .filter(setting -> setting.origin().source() == Origin.Source.INSTEAD_OF_DEFAULT)
                 .forEach(setting -> LOG.info(
-                        "--{}={} takes the place of the default: {}",
+                        "using --{}={} instead of the default: {}",
                         setting.name(),
                         setting.text(),
                         setting.origin().place()));

@@ -87,7 +87,7 @@ final class Contexts {
 
         @Override
         public PeerTransport peers() {
-            return chosenPeers.orElseThrow(() -> undeclared("transport to peers"));
+            return chosenPeers.orElseThrow(() -> undeclared("peer transport"));
         }
 
         private static RuntimeException undeclared(String part) {

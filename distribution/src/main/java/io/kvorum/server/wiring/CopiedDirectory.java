@@ -31,8 +31,7 @@ record CopiedDirectory(Path path) implements AutoCloseable {
 
     private static ComponentException failed(Path directory, IOException failure) {
         return new ComponentException(
-                "cannot copy " + directory + " to the temporary files, without which it cannot be looked at: "
-                        + failure,
+                "cannot copy " + directory + " to the temporary directory, which is required to inspect it: " + failure,
                 failure);
     }
 

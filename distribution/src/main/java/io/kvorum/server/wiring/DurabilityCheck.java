@@ -17,9 +17,10 @@ record DurabilityCheck(WalOpener opener, String wal, StorageBackend backend, Str
         if (log.limits().durable() != backend.limits().durable()) {
             boolean logForgets = !log.limits().durable();
             log.close();
-            throw new ComponentException("log " + wal + (logForgets ? " forgets" : " remembers")
-                    + " when the process ends, but storage " + storage + (logForgets ? " remembers" : " forgets")
-                    + "; choose two that agree with --wal and --storage");
+            throw new ComponentException("write-ahead log " + wal + (logForgets ? " loses its data" : " keeps its data")
+                    + " when the process exits, but storage " + storage
+                    + (logForgets ? " keeps its data" : " loses its data")
+                    + "; set --wal and --storage so that both are persistent or both are in memory");
         }
         return log;
     }

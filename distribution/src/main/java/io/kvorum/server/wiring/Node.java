@@ -217,7 +217,7 @@ public final class Node implements AutoCloseable {
             configuration.parts().peerTransport().ifPresentOrElse(part -> part.run(peers::start), peers::start);
         } catch (ComponentException failure) {
             throw new ComponentException(
-                    "cannot listen for other members at --" + MemberSettings.LISTEN_PEER_URLS.name() + "="
+                    "cannot listen for peers on --" + MemberSettings.LISTEN_PEER_URLS.name() + "="
                             + configuration.get(MemberSettings.LISTEN_PEER_URLS) + ": " + failure.getMessage(),
                     failure);
         }
@@ -288,7 +288,7 @@ public final class Node implements AutoCloseable {
         if (Removal.isReasonOf(halt)) {
             Removal.log();
         } else if (halt.cause().orElse(null) instanceof CancellationException) {
-            LOG.info("this member ends: {}", halt.reason()); // as its program wanted
+            LOG.info("stopping this member: {}", halt.reason()); // as its program wanted
         } else {
             LOG.atError()
                     .setCause(halt.cause()
@@ -299,7 +299,7 @@ public final class Node implements AutoCloseable {
                             halt.cause()
                                     .flatMap(cause -> Contexts.sentence(cause, parts))
                                     .orElse(halt.reason()))
-                    .log("this member stops because it cannot keep its promises");
+                    .log("stopping this member after a fatal error");
         }
     }
 

@@ -85,8 +85,8 @@ final class PeerInquiry implements ClusterInquiry, AutoCloseable {
     }
 
     private PeerTransport open(PeerParts parts) {
-        ThreadedNodeRuntime runtime = resources.opened("runtime of questions", new ThreadedNodeRuntime(directory, 1));
-        return resources.opened("transport of questions", parts.createForStranger(runtime));
+        ThreadedNodeRuntime runtime = resources.opened("peer query runtime", new ThreadedNodeRuntime(directory, 1));
+        return resources.opened("peer query transport", parts.createForStranger(runtime));
     }
 
     private static <A> Optional<A> answer(Question question, Function<Bytes, A> reading) {
@@ -97,7 +97,7 @@ final class PeerInquiry implements ClusterInquiry, AutoCloseable {
             Throwable cause = failure instanceof ExecutionException wrapped ? wrapped.getCause() : failure;
             LOG.atWarn()
                     .addKeyValue("address", question.url())
-                    .addKeyValue("error", cause instanceof TimeoutException ? "no answer in time" : reason(cause))
+                    .addKeyValue("error", cause instanceof TimeoutException ? "timed out" : reason(cause))
                     .log("failed to get cluster response");
             return Optional.empty();
         } catch (InterruptedException interrupted) {

@@ -62,8 +62,9 @@ final class PeerPortHold implements AutoCloseable {
         } catch (IOException failure) {
             close();
             throw new ComponentException(
-                    "cannot listen for other members at --" + MemberSettings.LISTEN_PEER_URLS.name() + "=" + url + ": "
-                            + failure.getMessage() + "; stop who uses the port, or choose another",
+                    "cannot listen for peers on --" + MemberSettings.LISTEN_PEER_URLS.name() + "=" + url
+                            + ": " + failure.getMessage()
+                            + "; stop the process that uses the port, or choose another port",
                     failure);
         }
     }
@@ -76,7 +77,7 @@ final class PeerPortHold implements AutoCloseable {
                 socket.close();
             }
         } catch (IOException failure) {
-            throw new UncheckedIOException("a port for members cannot be given back", failure);
+            throw new UncheckedIOException("cannot release the reserved peer port", failure);
         }
     }
 }

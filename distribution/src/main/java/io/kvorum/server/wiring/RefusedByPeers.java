@@ -42,13 +42,13 @@ final class RefusedByPeers implements Consumer<PeerRefusal> {
     private static String message(PeerRefusal.Reason reason) {
         return switch (reason) {
             case CLUSTER_MISMATCH ->
-                "request cluster ID mismatch: another member belongs to another cluster; check the"
-                        + " peer URLs of both and --initial-cluster-token";
+                "request cluster ID mismatch: a peer belongs to a different cluster; check the peer"
+                        + " URLs and --initial-cluster-token of both members";
             case CONSENSUS_MISMATCH ->
-                "another member runs another consensus algorithm; start both with the same" + " --consensus";
+                "a peer runs a different consensus algorithm; start both members with the same --consensus";
             case VERSION ->
-                "another member speaks no version of the peer protocol that this one knows; use releases that"
-                        + " are close to each other";
+                "a peer supports no peer protocol version that this member supports; run releases that"
+                        + " are closer to each other";
             case REMOVED -> Removal.REASON;
         };
     }

@@ -36,9 +36,9 @@ record SourceAddresses(List<InetAddress> advertised) {
         if (sources.advertised.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("advertise-peer-urls", urls)
-                    .log(
-                            "unable to set a member local address due to lack of suitable local addresses: the feature gate"
-                                    + " SetMemberLocalAddr needs a URL with an address instead of a name");
+                    .log("unable to set a member local address due to lack of suitable local addresses: the"
+                            + " feature gate SetMemberLocalAddr needs a peer URL with an IP address"
+                            + " instead of a host name");
         }
         return sources;
     }

@@ -79,7 +79,7 @@ final class BirthTest {
     void c70_forceNewClusterNeedsData() {
         assertThatThrownBy(() -> birth("--force-new-cluster"))
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("--force-new-cluster needs the data of a member that ran before")
+                .hasMessageContaining("--force-new-cluster needs the data of an existing member")
                 .hasMessageContaining(directory.root().toString());
     }
 
@@ -127,7 +127,7 @@ final class BirthTest {
         Files.createFile(directory.of("wal").resolve("segment"));
         assertThat(birth().bootstrap()).isInstanceOf(Bootstrap.New.class);
         assertThatThrownBy(() -> birth("--initial-cluster-token=other"))
-                .hasMessageContaining("a start with other settings, which did not succeed, left or found a log in");
+                .hasMessageContaining("a failed startup with different settings left or found a log in");
     }
 
     @Test
@@ -135,7 +135,7 @@ final class BirthTest {
         Path segment = Files.createFile(directory.of("wal").resolve("segment"));
         assertThatThrownBy(this::restored)
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("there is a log in " + directory.of("wal") + " already");
+                .hasMessageContaining(directory.of("wal") + " already contains a write-ahead log");
         assertThat(directory.identity()).isEmpty();
         Files.delete(segment);
         restored();
@@ -174,11 +174,12 @@ final class BirthTest {
         assertThat(directory.identity()).contains(identity.at(Stage.PROMISED));
         assertThatThrownBy(() -> birth("--initial-cluster-token=other"))
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("was cut short after it may have voted")
-                .hasMessageContaining("start it with the settings that it had");
+                .hasMessageContaining("was interrupted after it may have voted")
+                .hasMessageContaining("start it with its original settings");
         assertThatThrownBy(() -> birth("--wal=memory", "--storage=memory"))
                 .hasMessageContaining("were written with --wal=chronicle, and --wal=memory cannot read them");
-        assertThatThrownBy(() -> birth("--force-new-cluster")).hasMessageContaining("needs the data of a member");
+        assertThatThrownBy(() -> birth("--force-new-cluster"))
+                .hasMessageContaining("needs the data of an existing member");
     }
 
     @Test

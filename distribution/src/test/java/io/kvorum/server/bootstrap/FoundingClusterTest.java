@@ -153,7 +153,7 @@ final class FoundingClusterTest {
                         "--initial-cluster=default=" + ONE + ",n2=" + TWO,
                         "--initial-advertise-peer-urls=" + ONE,
                         "--peer-transport=none")
-                .hasMessage("the cluster has 2 members, but this one has no transport to others; choose one with"
+                .hasMessage("the cluster has 2 members, but this member has no peer transport; select one with"
                         + " --peer-transport");
     }
 

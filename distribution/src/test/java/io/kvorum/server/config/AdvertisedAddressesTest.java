@@ -42,7 +42,7 @@ final class AdvertisedAddressesTest {
                 .filteredOn(setting -> setting.name().equals("initial-advertise-peer-urls"))
                 .extracting(EffectiveSetting::text)
                 .containsExactly("http://10.1.2.3:7001");
-        assertThat(Printout.effective(configuration)).contains("# default, by the address of the default route");
+        assertThat(Printout.effective(configuration)).contains("# default, from the address of the default route");
     }
 
     @Test
@@ -93,8 +93,10 @@ final class AdvertisedAddressesTest {
                         .urls())
                 .containsExactly("http://localhost:2380");
         assertThat(configuration.warnings())
-                .containsExactly("failed to detect default host: others are told http://localhost:2380, which leads"
-                        + " them to themselves; say where this member is reached with --initial-advertise-peer-urls");
+                .containsExactly(
+                        "failed to detect default host: advertising http://localhost:2380, which other machines resolve to"
+                                + " themselves; set --initial-advertise-peer-urls to an address at which this member"
+                                + " can be reached");
     }
 
     @Test

@@ -158,7 +158,7 @@ final class ConfigFileTest {
     @Test
     void anotherCharsetIsNamed() {
         assertThatThrownBy(() -> read("name: mü".getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessageEndingWith("etcd.conf.yml: it is not written in UTF-8; save it as UTF-8");
+                .hasMessageEndingWith("etcd.conf.yml: it is not valid UTF-8; save it as UTF-8");
         assertThatThrownBy(() -> read("name: m1".getBytes(StandardCharsets.UTF_16LE)))
                 .hasMessageContaining("UTF-16 without a byte order mark");
     }
@@ -183,9 +183,9 @@ final class ConfigFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "name: m1⏎client-transport-security:⏎→cert-file: x|line 3: found character|indented by blanks in YAML, not by tabs",
-                "name:m1|it holds no settings|with a blank after the colon",
-                "- name: m1|it holds no settings|\"name: value\"",
+                "name: m1⏎client-transport-security:⏎→cert-file: x|line 3: found character|indent YAML with spaces, not tabs",
+                "name:m1|it contains no settings|with a space after the colon",
+                "- name: m1|it contains no settings|\"name: value\"",
                 "name: a: b|line 1: mapping values are not allowed here|",
                 "name: 'm1⏎|line 2: found unexpected end of stream|",
                 "quota-backend-bytes: 1\u200b0|invalid value \"1\\u200b0\" for quota-backend-bytes in|must be a whole number"
@@ -200,8 +200,8 @@ final class ConfigFileTest {
     @Test
     void whatStandsTwiceOrBehindTheEndIsTold() throws IOException {
         assertThat(read("name: a⏎name: b⏎---⏎x").warnings())
-                .anyMatch(warning -> warning.startsWith("name stands twice in "))
-                .anyMatch(warning -> warning.startsWith("only what stands before the second line --- counts in "));
+                .anyMatch(warning -> warning.startsWith("name appears twice in "))
+                .anyMatch(warning -> warning.startsWith("only the first YAML document in "));
     }
 
     /** As deep as one likes, and without an end. */

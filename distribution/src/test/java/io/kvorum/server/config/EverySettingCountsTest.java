@@ -62,7 +62,7 @@ final class EverySettingCountsTest {
                     : new String[] {"--" + setting.name() + value};
             assertThat(warnings(flags))
                     .anyMatch(warning ->
-                            warning.startsWith("--" + setting.name() + "=") && warning.contains(") changes nothing: "));
+                            warning.startsWith("--" + setting.name() + "=") && warning.contains(") has no effect: "));
         } else if (setting.standing() instanceof Standing.Active
                 && CATALOG.partKeys(setting.name()).isEmpty()) {
             assertThat(readers(setting.key()))
@@ -91,7 +91,7 @@ final class EverySettingCountsTest {
         String needed = gate == FeatureGate.LEASE_CHECKPOINT_PERSIST ? "LeaseCheckpoint=true," : "";
         String change = gate.etcdName() + "=" + !open;
         boolean warns = warnings("--feature-gates=" + needed + change).stream()
-                .anyMatch(warning -> warning.startsWith("--feature-gates=" + change + " changes nothing: "));
+                .anyMatch(warning -> warning.startsWith("--feature-gates=" + change + " has no effect: "));
         boolean read = ACCESSES.getOrDefault(FeatureGate.class.getName() + "." + gate.name(), List.of()).stream()
                 .anyMatch(reader -> !reader.startsWith(FeatureGate.class.getPackageName()));
         // What is kept of leases always survives a restart.
@@ -103,9 +103,9 @@ final class EverySettingCountsTest {
     void allGatesOfAStageAtOnceTellWhichOfThemChangeNothing() {
         assertThat(warnings("--feature-gates=AllAlpha=true"))
                 .hasSize(2)
-                .anyMatch(warning -> warning.startsWith("--feature-gates=PriorityRequest=true changes nothing: "))
-                .anyMatch(warning ->
-                        warning.startsWith("--feature-gates=StopGRPCServiceOnDefrag=true changes nothing: "));
+                .anyMatch(warning -> warning.startsWith("--feature-gates=PriorityRequest=true has no effect: "))
+                .anyMatch(
+                        warning -> warning.startsWith("--feature-gates=StopGRPCServiceOnDefrag=true has no effect: "));
     }
 
     @Test

@@ -37,7 +37,8 @@ final class FormerDirectoriesTest {
         Configuration former = read(environment);
         assertThat(former.dataDirectory()).isEqualTo(directory + "/data\r");
         assertThat(former.get(MemberSettings.WAL_DIR)).isEqualTo(directory + "/log\r");
-        assertThat(former.warnings()).anyMatch(warning -> warning.endsWith("rename it to \"" + directory + "/data\""));
+        assertThat(former.warnings())
+                .anyMatch(warning -> warning.endsWith("rename the directory to \"" + directory + "/data\""));
 
         Files.createDirectory(directory.resolve("data"));
         assertThat(read(environment).dataDirectory()).isEqualTo(directory + "/data");

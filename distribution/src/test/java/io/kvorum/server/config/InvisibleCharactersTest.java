@@ -37,7 +37,7 @@ final class InvisibleCharactersTest {
                 .singleElement()
                 .asString()
                 .contains("ETCD_HEARTBEAT_INTERVAL, ETCD_INITIAL_CLUSTER, ETCD_MAX_TXN_OPS, ETCD_NAME: ")
-                .contains("which files from Windows have at the ends of lines");
+                .contains("which is part of Windows (CRLF) line endings");
     }
 
     @Test
@@ -53,7 +53,7 @@ final class InvisibleCharactersTest {
         assertThatThrownBy(() -> read(Map.of("ETCD_MAX_TXN_OPS", "1\u200b00")))
                 .hasMessage("invalid value \"1\\u200b00\" for ETCD_MAX_TXN_OPS: must be a whole number");
         assertThat(read(Map.of(), "--name=n\u00a01").warnings())
-                .containsExactly("--name has a character that nobody sees, \\u00a0 (no-break space): \"n\\u00a01\"");
+                .containsExactly("--name contains an invisible character, \\u00a0 (no-break space): \"n\\u00a01\"");
     }
 
     @Test

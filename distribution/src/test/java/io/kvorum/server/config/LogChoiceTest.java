@@ -23,7 +23,7 @@ final class LogChoiceTest {
     void aLogThatReadsTheSameDataTakesThePlaceOfADefaultThatCannotWork() {
         Configuration chosen = read(true);
         assertThat(nameOfLog(chosen)).isEqualTo("file");
-        assertThat(Printout.effective(chosen)).containsPattern("(?m)^wal: file +# default here: " + MISSING + "$");
+        assertThat(Printout.effective(chosen)).containsPattern("(?m)^wal: file +# adjusted default: " + MISSING + "$");
     }
 
     @Test

@@ -96,8 +96,8 @@ final class SettingsAsPeopleHaveThemTest {
         assertThat(configuration.get(LogSettings.LOG_LEVEL)).isEqualTo("debug");
         assertThat(configuration.dataDirectory()).isEqualTo("default.etcd");
         assertThat(configuration.warnings())
-                .anyMatch(warning ->
-                        warning.contains("discovery-fallback in ") && warning.endsWith("ignored; it is a flag only"));
+                .anyMatch(warning -> warning.contains("discovery-fallback in ")
+                        && warning.endsWith("ignored; it is available only as a flag"));
     }
 
     @Test
@@ -140,7 +140,7 @@ final class SettingsAsPeopleHaveThemTest {
         assertThat(read(flag).warnings())
                 .singleElement()
                 .satisfies(warning ->
-                        assertThat(warning).startsWith(flag.split("=")[0] + "=").contains(" changes nothing: "));
+                        assertThat(warning).startsWith(flag.split("=")[0] + "=").contains(" has no effect: "));
     }
 
     @ParameterizedTest
@@ -184,7 +184,7 @@ final class SettingsAsPeopleHaveThemTest {
         assertThat(configuration.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("--" + name + "=" + given + " (flag --" + name + ") counts as " + counts + ": ");
+                .startsWith("--" + name + "=" + given + " (flag --" + name + ") is treated as " + counts + ": ");
     }
 
     @ParameterizedTest
@@ -241,7 +241,7 @@ final class SettingsAsPeopleHaveThemTest {
         assertThat(valueOf(configuration, "peer-transport-grpc-message-bytes-max"))
                 .isEqualTo(Math.max(64L << 20, record));
         assertThat(effective(configuration, "wal-chronicle-segment-bytes"))
-                .endsWith("(default, by --max-request-bytes)");
+                .endsWith("(default, derived from --max-request-bytes)");
         assertThat(valueOf(read("--max-request-bytes=" + bytes, "--wal=memory"), "wal-memory-bytes-max"))
                 .isEqualTo(Math.max(512L << 20, 4 * record));
     }
@@ -267,14 +267,15 @@ final class SettingsAsPeopleHaveThemTest {
                         "--wal-chronicle-segment-bytes=64m",
                         "--peer-transport-grpc-message-bytes-max=2m",
                         "--heartbeat-interval=0"))
-                .hasMessageContaining("--wal-chronicle-segment-bytes=67108864 is too small for requests of")
-                .hasMessageContaining("--peer-transport-grpc-message-bytes-max=2097152 is too small for requests of")
+                .hasMessageContaining("--wal-chronicle-segment-bytes=67108864 is too small for --max-request-bytes")
+                .hasMessageContaining(
+                        "--peer-transport-grpc-message-bytes-max=2097152 is too small for --max-request-bytes")
                 .hasMessageContaining("--heartbeat-interval must be >0");
         assertThatThrownBy(() -> read("--max-request-bytes=1073741824"))
                 .hasMessageContaining(
                         "--max-request-bytes=1073741824 is too large for the write-ahead log \"chronicle\":"
-                                + " --wal-chronicle-segment-bytes would be ")
-                .hasMessageContaining(" and must be between 8388608 and 1073741824 bytes");
+                                + " --wal-chronicle-segment-bytes would have to be ")
+                .hasMessageContaining(", but it must be between 8388608 and 1073741824 bytes");
     }
 
     /** A setting that stands in the server's table and in a part takes the same values in both, and 0 as etcd means it. */

@@ -40,7 +40,7 @@ final class OldPluginsTest {
         assertThatThrownBy(() -> start("client-transports", "old"))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContainingAll("the client transport \"old\"", "plug-in once", JAR, "boundUrls")
-                .hasMessageContaining("use a build of it for this server");
+                .hasMessageContaining("use a build of the plug-in for this server");
     }
 
     @Test
@@ -59,7 +59,7 @@ final class OldPluginsTest {
         assertThatThrownBy(() -> start("peer-transport", "old"))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContainingAll("the peer transport \"old\"", "plug-in once", JAR, "cannot be cast")
-                .hasMessageContaining("use a build of it for this server");
+                .hasMessageContaining("use a build of the plug-in for this server");
     }
 
     /** Its settings are read before anything is made of it. */
@@ -88,7 +88,7 @@ final class OldPluginsTest {
         assertThatThrownBy(() -> start("peer-transport", "old"))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContainingAll("the peer transport \"old\"", "plug-in once", JAR, "SizeBound")
-                .hasMessageContaining("use a build of it for this server");
+                .hasMessageContaining("use a build of the plug-in for this server");
     }
 
     /** The engine and the algorithm call parts from threads of their own, where nothing stands around the call. */

@@ -22,17 +22,17 @@ final class PluginRegistryTest {
                 PluginRegistry.of(List.of(new NamedPlugin("one", "beta"), new NamedPlugin("two", "alpha")));
         assertThatThrownBy(() -> registry.choose(Port.STORAGE, "gamma"))
                 .isInstanceOf(ComponentException.class)
-                .hasMessage("there is no storage backend named \"gamma\" (--storage); known are: alpha, beta;"
-                        + " others are plug-ins, which the server finds in its folder plugins");
+                .hasMessage("there is no storage backend named \"gamma\" (--storage); available: alpha, beta;"
+                        + " to add another, install its plug-in in the plugins directory");
     }
 
     @Test
     void noNameIsAnErrorOfItsOwn() {
         PluginRegistry registry = PluginRegistry.of(List.of(new NamedPlugin("one", "alpha")));
         assertThatThrownBy(() -> registry.choose(Port.STORAGE, ""))
-                .hasMessage("no storage backend is chosen: give --storage with one of: alpha");
+                .hasMessage("no storage backend is selected: set --storage to one of: alpha");
         assertThatThrownBy(() -> registry.choose(Port.WAL, "chronicle"))
-                .hasMessageContaining("none, as no plug-in that offers one was found")
+                .hasMessageContaining("none, because no plug-in provides one")
                 .hasMessageContaining("io.kvorum:kvorum-embedded");
     }
 
@@ -40,13 +40,13 @@ final class PluginRegistryTest {
     void aNameThatIsOfferedTwiceNamesBothPlugins() {
         assertThatThrownBy(() ->
                         PluginRegistry.of(List.of(new NamedPlugin("one", "alpha"), new NamedPlugin("two", "alpha"))))
-                .hasMessageContaining("\"alpha\" is offered by two plug-ins, one and two");
+                .hasMessageContaining("\"alpha\" is provided by two plug-ins, one and two");
     }
 
     @Test
     void aPluginForAnotherInterfaceIsRefusedByName() {
         assertThatThrownBy(() -> PluginRegistry.of(List.of(new NamedPlugin("old", "alpha", 2_000))))
-                .hasMessageContaining("plug-in old was built for version 2.0")
+                .hasMessageContaining("plug-in old was built for SPI version 2.0")
                 .hasMessageContaining("this server has " + SpiVersion.format(SpiVersion.CURRENT));
     }
 }

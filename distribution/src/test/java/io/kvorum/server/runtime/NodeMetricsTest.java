@@ -94,7 +94,8 @@ final class NodeMetricsTest {
         metrics.counter("a_total", "A.", "x", "1").increment();
         metrics.counter("a_total", "A.", "x", "1").increment();
         assertThat(metrics.exposition()).contains("a_total{x=\"1\"} 2\n");
-        assertThatThrownBy(() -> metrics.gauge("a_total", "A.", () -> 1)).hasMessageContaining("a counter already");
+        assertThatThrownBy(() -> metrics.gauge("a_total", "A.", () -> 1))
+                .hasMessageContaining("already registered as a counter");
     }
 
     @Test

@@ -147,7 +147,7 @@ class TokenSetupTest {
 
         Files.writeString(secret, "short");
         assertThatThrownBy(() -> tokens("jwt,sign-method=" + method + ",priv-key=" + secret))
-                .hasMessageContaining("has 5 bytes, and " + method + " needs");
+                .hasMessageContaining("has 5 bytes, but " + method + " needs");
     }
 
     @ParameterizedTest

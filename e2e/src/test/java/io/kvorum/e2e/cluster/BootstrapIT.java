@@ -158,7 +158,7 @@ final class BootstrapIT {
         cluster.members().forEach(member -> member.process().kill());
         cluster.restart(rest, "--force-new-cluster");
         rest.process().awaitServing();
-        assertThat(rest.process().log()).contains("--force-new-cluster makes this member the only one");
+        assertThat(rest.process().log()).contains("--force-new-cluster makes this member the only member");
         assertThat(rest.client().get("survivor").getKvs(0).getValue().toStringUtf8())
                 .isEqualTo("yes");
         assertThat(rest.client()

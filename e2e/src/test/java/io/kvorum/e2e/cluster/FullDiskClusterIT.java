@@ -34,7 +34,7 @@ final class FullDiskClusterIT {
     private static final String OVER = "the write-ahead log has room again";
     private static final String WAITS = "the write-ahead log has no space, writes wait until some comes back";
     private static final String STATUS = "the write-ahead log has no space";
-    private static final String STOPS = "this member stops because it cannot keep its promises";
+    private static final String STOPS = "stopping this member after a fatal error";
     private static final String METRIC = "kvorum_raft_log_lacks_space";
 
     private final Injected injected = new Injected();

@@ -117,8 +117,8 @@ final class ConfigurationTest {
                         "flag provided but not defined: --naem; did you mean --name?",
                         "flag needs an argument: --name",
                         "invalid value \"soon\" for flag --heartbeat-interval: must be a whole number",
-                        "there is no storage backend named \"nowhere\" (--storage); known are: mapdb, memory;"
-                                + " others are plug-ins, which the server finds in its folder plugins");
+                        "there is no storage backend named \"nowhere\" (--storage); available: mapdb, memory;"
+                                + " to add another, install its plug-in in the plugins directory");
     }
 
     @Test
@@ -361,7 +361,7 @@ final class ConfigurationTest {
                 .extracting(Problem::message)
                 .hasSize(3)
                 .anyMatch(message ->
-                        message.equals("the folder of plug-ins " + missing + " (--plugin-dir) does not exist"))
+                        message.equals("the plug-in directory " + missing + " (--plugin-dir) does not exist"))
                 .anyMatch(message -> message.startsWith("invalid value \"y\" for flag --snapshot-count"))
                 .anyMatch(message -> message.contains("discovery"));
     }
@@ -374,17 +374,17 @@ final class ConfigurationTest {
                         .problems())
                 .extracting(Problem::message)
                 .containsExactlyInAnyOrder(
-                        "--wal=memory (flag --wal) is of no use: the consensus algorithm \"at-once\" keeps no log;"
-                                + " leave the setting out, or choose another algorithm with --consensus",
-                        "--wal-dir=/fast (flag --wal-dir) is of no use: the consensus algorithm \"at-once\" keeps no"
-                                + " log; leave the setting out, or choose another algorithm with --consensus",
-                        "--peer-transport=grpc (flag --peer-transport) is of no use: the consensus algorithm"
-                                + " \"at-once\" knows no other members; leave the setting out, or choose another algorithm"
+                        "--wal=memory (flag --wal) cannot be used: the consensus algorithm \"at-once\" does not use a write-ahead log;"
+                                + " remove the setting, or select another algorithm with --consensus",
+                        "--wal-dir=/fast (flag --wal-dir) cannot be used: the consensus algorithm \"at-once\" does not use a"
+                                + " write-ahead log; remove the setting, or select another algorithm with --consensus",
+                        "--peer-transport=grpc (flag --peer-transport) cannot be used: the consensus algorithm"
+                                + " \"at-once\" does not use a peer transport; remove the setting, or select another algorithm"
                                 + " with --consensus");
         assertThat(refusal(registry, "--consensus=at-once", "--wal-chronicle-segment-bytes=16m"))
-                .hasMessage("--wal-chronicle-segment-bytes (flag --wal-chronicle-segment-bytes) belongs to the"
-                        + " write-ahead log \"chronicle\", but the chosen --consensus has no use for any; leave the"
-                        + " setting out");
+                .hasMessage(
+                        "--wal-chronicle-segment-bytes (flag --wal-chronicle-segment-bytes) belongs to the"
+                                + " write-ahead log \"chronicle\", but the selected --consensus does not use one; remove the setting");
     }
 
     private static PluginRegistry withLoglessConsensus() {
@@ -405,9 +405,9 @@ final class ConfigurationTest {
                         .problems())
                 .extracting(Problem::message)
                 .containsExactlyInAnyOrder(
-                        "--peer-transport-grpc-message-bytes-max=2097152 is too small for requests of"
-                                + " --max-request-bytes=3000000: leave it out, set it to at least "
-                                + RequestSizes.recordBytes(3_000_000) + ", or allow smaller requests only",
+                        "--peer-transport-grpc-message-bytes-max=2097152 is too small for"
+                                + " --max-request-bytes=3000000: remove the setting, set it to at least "
+                                + RequestSizes.recordBytes(3_000_000) + ", or lower --max-request-bytes",
                         "both --discovery-token and --discovery-endpoints must be set");
         assertThat(RequestSizes.recordBytes(3_000_000)).isBetween(3_000_000L, 3_010_000L);
     }
@@ -418,7 +418,7 @@ final class ConfigurationTest {
                 .anyMatch(setting -> setting.name().equals("wal-chronicle-segment-bytes"));
         assertThat(refusal(Map.of(), "--wal=memory", "--wal-chronicle-segment-bytes=16m"))
                 .hasMessage("--wal-chronicle-segment-bytes (flag --wal-chronicle-segment-bytes) belongs to the"
-                        + " write-ahead log \"chronicle\", which is not chosen by --wal");
+                        + " write-ahead log \"chronicle\", which is not selected by --wal");
         assertThat(refusal(Map.of(), "--wal-chronicle-segment-bites=1"))
                 .hasMessageContaining("did you mean --wal-chronicle-segment-bytes?");
     }
@@ -450,11 +450,10 @@ final class ConfigurationTest {
         ConfigurationException refused = refusal(Map.of(), "--experimental-" + name + "=1");
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused)
-                .hasMessage(
-                        "flag provided but not defined: --experimental-" + name + "; it is called --" + name + " now");
+                .hasMessage("flag provided but not defined: --experimental-" + name + "; it was renamed to --" + name);
         String variable = "ETCD_EXPERIMENTAL_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
         assertThat(read(Map.of(variable, "1")).warnings())
-                .containsExactly("unrecognized environment variable " + variable + "; it is called --" + name + " now");
+                .containsExactly("unrecognized environment variable " + variable + "; it was renamed to --" + name);
     }
 
     @Test
@@ -473,7 +472,7 @@ final class ConfigurationTest {
     @Test
     void renamedSettingsTellTheirNewName() {
         assertThat(refusal(Map.of(), "--experimental-max-learners=2"))
-                .hasMessageContaining("it is called --max-learners");
+                .hasMessageContaining("it was renamed to --max-learners");
         assertThat(refusal(Map.of(), "--experimental-initial-corrupt-check=true"))
                 .hasMessageContaining("--feature-gates=InitialCorruptCheck=true");
     }

@@ -151,15 +151,15 @@ final class LauncherIT {
                     .variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=2g -XX:TieredStopAtLevel=1")
                     .variable("KVORUM_WARM_UP", "0s")
                     .start();
-            Await.until(PREPARATION_LIMIT, server::log, () -> server.log().contains("prepared fast starts"));
-            assertThat(server.log()).contains("preparing fast starts in the background");
+            Await.until(PREPARATION_LIMIT, server::log, () -> server.log().contains("prepared fast startup"));
+            assertThat(server.log()).contains("preparing fast startup in the background");
             server.stop();
             server.start();
             assertThat(flags(server)).anyMatch(flag -> flag.contains(home + "/lib/prepared/"));
             assertThat(old).doesNotExist();
             assertThat(otherJava).exists();
             server.stop();
-            assertThat(server.log()).doesNotContain("preparing fast starts");
+            assertThat(server.log()).doesNotContain("preparing fast startup");
         }
     }
 

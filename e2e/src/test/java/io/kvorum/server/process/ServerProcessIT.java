@@ -66,7 +66,7 @@ final class ServerProcessIT {
                 .start()) {
             assertThat(server.stop()).isEqualTo(143);
             assertThat(server.log())
-                    .contains("a part does not come to an end with closing")
+                    .contains("timed out closing a component")
                     .contains("client transport hanging")
                     .contains("HangingPlugin.close")
                     .contains("closed the member");

@@ -11,62 +11,73 @@ public final class ClusterSettings {
     public static final ConfigKey<UrlList> INITIAL_ADVERTISE_PEER_URLS = Keys.urls(
             "initial-advertise-peer-urls",
             UrlList.of("http://localhost:2380"),
-            "Where the other members reach this one.");
-    public static final ConfigKey<UrlList> ADVERTISE_CLIENT_URLS =
-            Keys.urls("advertise-client-urls", UrlList.of("http://localhost:2379"), "Where clients reach this member.");
+            "Peer URLs at which the other members reach this member, comma-separated.");
+    public static final ConfigKey<UrlList> ADVERTISE_CLIENT_URLS = Keys.urls(
+            "advertise-client-urls",
+            UrlList.of("http://localhost:2379"),
+            "Client URLs at which clients reach this member, comma-separated.");
     public static final ConfigKey<String> INITIAL_CLUSTER = ConfigKey.text(
-            "initial-cluster", "", "Founding members as name=peer URL, with commas. Empty means this member alone.");
+            "initial-cluster",
+            "",
+            "Members of the initial cluster, as comma-separated name=peer URL pairs. Empty means a"
+                    + " single-member cluster.");
     public static final ConfigKey<String> INITIAL_CLUSTER_STATE = Keys.oneOf(
             "initial-cluster-state",
             List.of("new", "existing"),
             "unexpected clusterState \"%s\"",
-            "Whether the cluster is founded now or runs already.");
+            "Whether this member bootstraps a new cluster or joins an existing one.");
     public static final ConfigKey<String> INITIAL_CLUSTER_TOKEN = ConfigKey.text(
-            "initial-cluster-token", "etcd-cluster", "Enters the ids of members and cluster, to tell clusters apart.");
+            "initial-cluster-token",
+            "etcd-cluster",
+            "Token from which member and cluster IDs are derived; use a different one for each cluster.");
     public static final ConfigKey<String> AUTO_COMPACTION_MODE =
-            ConfigKey.text("auto-compaction-mode", "periodic", "How to compact by itself: periodic or revision.");
+            ConfigKey.text("auto-compaction-mode", "periodic", "Mode of automatic compaction: periodic or revision.");
     public static final ConfigKey<String> AUTO_COMPACTION_RETENTION = ConfigKey.text(
             "auto-compaction-retention",
             "0",
-            "What it leaves: in mode periodic a time or a number of hours, in mode revision a number of revisions; 0 for"
-                    + " no compaction.");
-    public static final ConfigKey<String> DISCOVERY_SRV =
-            ConfigKey.text("discovery-srv", "", "DNS domain in which the members are found.");
+            "History that automatic compaction keeps: a duration or a number of hours in periodic mode, a"
+                    + " number of revisions in revision mode; 0 disables it.");
+    public static final ConfigKey<String> DISCOVERY_SRV = ConfigKey.text(
+            "discovery-srv", "", "DNS domain whose SRV records list the members of the initial cluster.");
     public static final ConfigKey<String> DISCOVERY_SRV_NAME =
-            ConfigKey.text("discovery-srv-name", "", "Suffix of the service's name in DNS.");
+            ConfigKey.text("discovery-srv-name", "", "Suffix appended to the service name in the SRV lookup.");
     public static final ConfigKey<String> DISCOVERY_TOKEN =
-            ConfigKey.text("discovery-token", "", "Name of the cluster in the discovery service.");
-    public static final ConfigKey<String> DISCOVERY_ENDPOINTS = ConfigKey.text(
-            "discovery-endpoints", "", "Client URLs of the cluster that is the discovery service, with commas.");
+            ConfigKey.text("discovery-token", "", "Token that identifies this cluster in the discovery service.");
+    public static final ConfigKey<String> DISCOVERY_ENDPOINTS =
+            ConfigKey.text("discovery-endpoints", "", "Client URLs of the discovery service, comma-separated.");
     public static final ConfigKey<Duration> DISCOVERY_REQUEST_TIMEOUT = Keys.seconds(
-                    "discovery-request-timeout", 5, "How long a request to it may take.")
-            .withReplacement(
-                    time -> Keys.isNone(time) ? Duration.ofSeconds(5) : time, "no request is answered in no time");
-    public static final ConfigKey<Duration> DISCOVERY_KEEPALIVE_TIME =
-            Keys.seconds("discovery-keepalive-time", 2, "Time between two pings to it; 0 for none.");
-    public static final ConfigKey<Duration> DISCOVERY_KEEPALIVE_TIMEOUT =
-            Keys.seconds("discovery-keepalive-timeout", 6, "How long it may take to answer a ping; 0 means 20s.");
+                    "discovery-request-timeout", 5, "Timeout for a request to the discovery service.")
+            .withReplacement(time -> Keys.isNone(time) ? Duration.ofSeconds(5) : time, "the timeout must be positive");
+    public static final ConfigKey<Duration> DISCOVERY_KEEPALIVE_TIME = Keys.seconds(
+            "discovery-keepalive-time",
+            2,
+            "Interval between keepalive pings to the discovery service; 0 disables them.");
+    public static final ConfigKey<Duration> DISCOVERY_KEEPALIVE_TIMEOUT = Keys.seconds(
+            "discovery-keepalive-timeout",
+            6,
+            "Timeout for the discovery service's response to a keepalive ping; 0 means 20s.");
     public static final ConfigKey<Boolean> DISCOVERY_INSECURE_TRANSPORT = ConfigKey.bool(
             "discovery-insecure-transport",
             true,
-            "Whether to reach it without TLS where its URL has no scheme and no certificate is given.");
-    public static final ConfigKey<Boolean> DISCOVERY_INSECURE_SKIP_VERIFY =
-            ConfigKey.bool("discovery-insecure-skip-tls-verify", false, "Trusts any certificate of it.");
+            "Connects to the discovery service without TLS if its URL has no scheme and no certificate is set.");
+    public static final ConfigKey<Boolean> DISCOVERY_INSECURE_SKIP_VERIFY = ConfigKey.bool(
+            "discovery-insecure-skip-tls-verify", false, "Skips verification of the discovery service's certificate.");
     public static final ConfigKey<String> DISCOVERY_CERT =
-            ConfigKey.text("discovery-cert", "", "Certificate to show it.");
+            ConfigKey.text("discovery-cert", "", "Client certificate for the discovery service.");
     public static final ConfigKey<String> DISCOVERY_KEY =
-            ConfigKey.text("discovery-key", "", "Key of that certificate.");
+            ConfigKey.text("discovery-key", "", "Private key for --discovery-cert.");
     public static final ConfigKey<String> DISCOVERY_CACERT =
-            ConfigKey.text("discovery-cacert", "", "Whose certificates to trust.");
-    public static final ConfigKey<String> DISCOVERY_USER =
-            ConfigKey.text("discovery-user", "", "User name there; counts with a password only.");
-    public static final ConfigKey<String> DISCOVERY_PASSWORD =
-            ConfigKey.text("discovery-password", "", "Password there.").withSecretValue();
+            ConfigKey.text("discovery-cacert", "", "CA bundle for verifying the discovery service's certificate.");
+    public static final ConfigKey<String> DISCOVERY_USER = ConfigKey.text(
+            "discovery-user", "", "User name for the discovery service; used only together with --discovery-password.");
+    public static final ConfigKey<String> DISCOVERY_PASSWORD = ConfigKey.text(
+                    "discovery-password", "", "Password for the discovery service.")
+            .withSecretValue();
     public static final ConfigKey<String> DISCOVERY_FALLBACK =
-            ConfigKey.text("discovery-fallback", "exit", "What to do when discovery fails; only exit works.");
+            ConfigKey.text("discovery-fallback", "exit", "Action when discovery fails; only exit is supported.");
 
-    public static final ConfigKey<Boolean> STRICT_RECONFIG_CHECK =
-            ConfigKey.bool("strict-reconfig-check", true, "Refuses changes that endanger the quorum.");
+    public static final ConfigKey<Boolean> STRICT_RECONFIG_CHECK = ConfigKey.bool(
+            "strict-reconfig-check", true, "Rejects membership changes that would put the quorum at risk.");
 
     /** Block of the file with what concerns the client of the discovery service (C5). */
     private static final String CLIENT = "discovery-config.client.";
@@ -86,8 +97,11 @@ public final class ClusterSettings {
                 Setting.active(CLUSTERING, DISCOVERY_ENDPOINTS).inFileAs(CLIENT + "endpoints"),
                 Setting.ignored(
                                 CLUSTERING,
-                                Keys.seconds("discovery-dial-timeout", 2, "How long connecting to it may take."),
-                                "the time for a request covers connecting")
+                                Keys.seconds(
+                                        "discovery-dial-timeout",
+                                        2,
+                                        "Timeout for connecting to the discovery service."),
+                                "--discovery-request-timeout includes the time to connect")
                         .inFileAs(CLIENT + "dial-timeout"),
                 Setting.active(CLUSTERING, DISCOVERY_REQUEST_TIMEOUT).inFileAs(CLIENT + "request-timeout"),
                 Setting.active(CLUSTERING, DISCOVERY_KEEPALIVE_TIME).inFileAs(CLIENT + "keepalive-time"),
@@ -106,7 +120,7 @@ public final class ClusterSettings {
                 Setting.active(CLUSTERING, AUTO_COMPACTION_RETENTION),
                 Setting.ignored(
                         CLUSTERING,
-                        ConfigKey.text("v2-deprecation", "write-only", "A phase of etcd's history."),
+                        ConfigKey.text("v2-deprecation", "write-only", "Deprecation stage of etcd's v2 store."),
                         "etcd ignores it too"));
     }
 }

@@ -20,7 +20,7 @@ final class Keys {
     /** Larger numbers are taken, as by etcd, and count as the largest that is of use. */
     static ConfigKey<Long> upTo(String name, long defaultValue, long most, String doc) {
         return unsigned(name, defaultValue, doc)
-                .withReplacement(value -> Math.min(value, most), "more makes no difference");
+                .withReplacement(value -> Math.min(value, most), "larger values make no difference");
     }
 
     static ConfigKey<Long> signed(String name, long defaultValue, String doc) {

@@ -14,54 +14,55 @@ public final class LogSettings {
             "log-level",
             String.join("|", LEVELS),
             "info",
-            "Least severity that is logged, in small or capital letters.",
+            "Minimum level that is logged, in lower or upper case.",
             LogSettings::level);
     public static final ConfigKey<String> LOG_FORMAT = Keys.oneOf(
             "log-format",
             List.of("console", "json"),
             "unknown log format: %s, supported values json, console",
-            "Lines for people (console) or for programs (json).");
+            "Log format: console (human-readable) or json.");
     public static final ConfigKey<String> LOG_OUTPUTS = ConfigKey.text(
-            "log-outputs", "default", "Where to log: default (stderr), stderr, stdout, or files; with commas.");
+            "log-outputs",
+            "default",
+            "Log destinations, comma-separated: default (stderr), stderr, stdout, or file paths.");
     public static final ConfigKey<String> AUDIT_LOG = ConfigKey.text(
             "audit-log",
             "",
-            "File that gets a line for each write, with user, request and result, but no values. Empty for none.");
-    static final ConfigKey<String> LOGGER = ConfigKey.of("logger", "text", "zap", "Only zap is accepted.", text -> {
-        if (!text.equals("zap")) {
-            throw new IllegalArgumentException(
-                    text.equals("capnslog")
-                            ? "--logger=capnslog is removed in v3.5"
-                            : "unknown logger option \"" + text + "\"");
-        }
-        return text;
-    });
+            "Audit log file, with one line per write: user, request and result, but no values. Empty disables it.");
+    static final ConfigKey<String> LOGGER =
+            ConfigKey.of("logger", "text", "zap", "Logging library; only zap is accepted.", text -> {
+                if (!text.equals("zap")) {
+                    throw new IllegalArgumentException(
+                            text.equals("capnslog")
+                                    ? "--logger=capnslog is removed in v3.5"
+                                    : "unknown logger option \"" + text + "\"");
+                }
+                return text;
+            });
     static final ConfigKey<String> METRICS = Keys.oneOf(
             "metrics",
             List.of("basic", "extensive"),
             "unknown metrics option \"%s\", supported values basic, extensive",
-            "Whether to measure the latency of each call too (extensive).");
+            "Level of detail of metrics; extensive adds latency histograms for each RPC.");
 
-    public static final ConfigKey<Duration> WARNING_APPLY_DURATION =
-            Keys.milliseconds("warning-apply-duration", 100, "Applying for longer gives a warning.");
+    public static final ConfigKey<Duration> WARNING_APPLY_DURATION = Keys.milliseconds(
+            "warning-apply-duration", 100, "Logs a warning when applying a request takes longer than this.");
 
-    public static final ConfigKey<Boolean> ENABLE_DISTRIBUTED_TRACING =
-            ConfigKey.bool("enable-distributed-tracing", false, "Sends a span for each call to a collector.");
+    public static final ConfigKey<Boolean> ENABLE_DISTRIBUTED_TRACING = ConfigKey.bool(
+            "enable-distributed-tracing", false, "Exports a span for each request to an OpenTelemetry collector.");
     public static final ConfigKey<String> DISTRIBUTED_TRACING_ADDRESS = ConfigKey.text(
-            "distributed-tracing-address",
-            "localhost:4317",
-            "Host and port of the collector, which speaks OTLP by gRPC.");
+            "distributed-tracing-address", "localhost:4317", "Host and port of the collector (OTLP over gRPC).");
     public static final ConfigKey<String> DISTRIBUTED_TRACING_SERVICE_NAME =
-            ConfigKey.text("distributed-tracing-service-name", "etcd", "Name of the service in traces.");
+            ConfigKey.text("distributed-tracing-service-name", "etcd", "Service name in traces.");
     public static final ConfigKey<String> DISTRIBUTED_TRACING_INSTANCE_ID = ConfigKey.text(
             "distributed-tracing-instance-id",
             "",
-            "Name of this member in traces, which no other one has. Empty for none.");
+            "Instance ID of this member in traces; must be unique. Empty omits it.");
     public static final ConfigKey<Long> DISTRIBUTED_TRACING_SAMPLING_RATE = Keys.signed(
                     "distributed-tracing-sampling-rate",
                     0,
-                    "Traced calls per million of those whose caller does not decide it.")
-            .withReplacement(rate -> Math.max(rate, 0), "there are no fewer calls than none");
+                    "Requests sampled per million, among those that arrive without a sampling decision.")
+            .withReplacement(rate -> Math.max(rate, 0), "the rate cannot be negative");
 
     private LogSettings() {}
 
@@ -78,32 +79,34 @@ public final class LogSettings {
         return List.of(
                 Setting.ignored(
                         LOGGING,
-                        ConfigKey.bool("enable-pprof", false, "Profiling pages of Go."),
-                        "Java has its own tools, see docs/operations.md"),
+                        ConfigKey.bool("enable-pprof", false, "Serves Go's pprof profiling endpoints."),
+                        "use Java's profiling tools, see docs/operations.md"),
                 Setting.active(LOGGING, METRICS),
-                Setting.always(LOGGING, LOGGER, "there is no other"),
+                Setting.always(LOGGING, LOGGER, "Kvorum has only one logger"),
                 Setting.active(LOGGING, LOG_LEVEL),
                 Setting.active(LOGGING, LOG_FORMAT),
                 Setting.active(LOGGING, LOG_OUTPUTS),
                 Setting.active(LOGGING, AUDIT_LOG),
                 Setting.ignored(
                         LOGGING,
-                        ConfigKey.bool("enable-log-rotation", false, "Rotates the one file that is logged to."),
-                        "the file grows; let logrotate rotate it, with copytruncate"),
+                        ConfigKey.bool("enable-log-rotation", false, "Rotates the log file."),
+                        "Kvorum does not rotate logs; use logrotate with copytruncate"),
                 Setting.ignored(
                         LOGGING,
                         ConfigKey.text(
                                 "log-rotation-config-json",
                                 "{\"maxsize\": 100, \"maxage\": 0, \"maxbackups\": 0, \"localtime\": false, "
                                         + "\"compress\": false}",
-                                "How to rotate."),
-                        "there is no rotation yet"),
+                                "Log rotation options, as JSON."),
+                        "Kvorum does not rotate logs"),
                 Setting.active(LOGGING, WARNING_APPLY_DURATION),
                 Setting.ignored(
                         LOGGING,
                         Keys.milliseconds(
-                                "warning-unary-request-duration", 300, "Calls longer than this give a warning."),
-                        "slow steps show in the histograms"),
+                                "warning-unary-request-duration",
+                                300,
+                                "Logs a warning when a unary request takes longer than this."),
+                        "use the latency histograms to find slow requests"),
                 Setting.active(LOGGING, ENABLE_DISTRIBUTED_TRACING),
                 Setting.active(LOGGING, DISTRIBUTED_TRACING_ADDRESS),
                 Setting.active(LOGGING, DISTRIBUTED_TRACING_SERVICE_NAME),

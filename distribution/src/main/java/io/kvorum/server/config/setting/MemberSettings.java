@@ -10,48 +10,54 @@ import java.util.List;
 /** Settings of one member (section 2.1 of the contract) and the unsafe ones. */
 public final class MemberSettings {
     public static final ConfigKey<String> NAME =
-            ConfigKey.text("name", "default", "Name of this member, for people; unique in its cluster.");
+            ConfigKey.text("name", "default", "Human-readable name of this member; must be unique in the cluster.");
     public static final ConfigKey<String> DATA_DIR = ConfigKey.text(
-            "data-dir", "", "Directory of this member's data, made with mode 0700. Empty means <name>.etcd.");
-    public static final ConfigKey<String> WAL_DIR =
-            ConfigKey.text("wal-dir", "", "Directory of the log, if it is to be apart from the rest of the data.");
+            "data-dir", "", "Data directory of this member, created with mode 0700. Empty means <name>.etcd.");
+    public static final ConfigKey<String> WAL_DIR = ConfigKey.text(
+            "wal-dir", "", "Separate directory for the write-ahead log. Empty keeps the log in the data directory.");
     public static final ConfigKey<Long> HEARTBEAT_INTERVAL =
-            Keys.unsigned("heartbeat-interval", 100, "Milliseconds between two heartbeats of a leader.");
+            Keys.unsigned("heartbeat-interval", 100, "Interval between the leader's heartbeats, in milliseconds.");
     public static final ConfigKey<Long> ELECTION_TIMEOUT = Keys.unsigned(
             "election-timeout",
             1000,
-            "Milliseconds without a heartbeat after which a member campaigns; at least 5 heartbeats.");
-    public static final ConfigKey<UrlList> LISTEN_PEER_URLS =
-            Keys.urls("listen-peer-urls", UrlList.of("http://localhost:2380"), "Where to listen for other members.");
-    public static final ConfigKey<UrlList> LISTEN_CLIENT_URLS =
-            Keys.urls("listen-client-urls", UrlList.of("http://localhost:2379"), "Where to listen for clients.");
+            "Time without a heartbeat after which a follower starts an election, in milliseconds; at least"
+                    + " 5 heartbeat intervals.");
+    public static final ConfigKey<UrlList> LISTEN_PEER_URLS = Keys.urls(
+            "listen-peer-urls",
+            UrlList.of("http://localhost:2380"),
+            "URLs to listen on for peer traffic, comma-separated.");
+    public static final ConfigKey<UrlList> LISTEN_CLIENT_URLS = Keys.urls(
+            "listen-client-urls",
+            UrlList.of("http://localhost:2379"),
+            "URLs to listen on for client traffic, comma-separated.");
     public static final ConfigKey<UrlList> LISTEN_CLIENT_HTTP_URLS = Keys.urls(
             "listen-client-http-urls",
             UrlList.EMPTY,
-            "Where to listen for HTTP; --listen-client-urls are for gRPC only then.");
-    public static final ConfigKey<UrlList> LISTEN_METRICS_URLS =
-            Keys.urls("listen-metrics-urls", UrlList.EMPTY, "Where to serve metrics and health on ports of their own.");
+            "URLs to listen on for HTTP clients; if set, --listen-client-urls serves only gRPC.");
+    public static final ConfigKey<UrlList> LISTEN_METRICS_URLS = Keys.urls(
+            "listen-metrics-urls", UrlList.EMPTY, "Additional URLs that serve only metrics and health checks.");
     public static final ConfigKey<Long> QUOTA_BACKEND_BYTES = Keys.signed(
             "quota-backend-bytes",
             0,
-            "Size of the storage above which writes are refused; 0 means 2 GiB, negative none.");
-    public static final ConfigKey<Long> MAX_TXN_OPS =
-            Keys.upTo("max-txn-ops", 128, 1 << 20, "Operations in each list of a transaction; 0 allows none.");
+            "Storage size above which writes are rejected, in bytes; 0 means 2 GiB, a negative value"
+                    + " disables the quota.");
+    public static final ConfigKey<Long> MAX_TXN_OPS = Keys.upTo(
+            "max-txn-ops", 128, 1 << 20, "Maximum number of operations in each list of a transaction; 0 allows none.");
     public static final ConfigKey<Long> MAX_REQUEST_BYTES =
-            ConfigKey.number("max-request-bytes", 1_572_864, 1, 1 << 30, "Largest request of a client, in bytes.");
-    public static final ConfigKey<Boolean> FORCE_NEW_CLUSTER =
-            ConfigKey.bool("force-new-cluster", false, "Makes this member the only one of its cluster, with its data.");
+            ConfigKey.number("max-request-bytes", 1_572_864, 1, 1 << 30, "Maximum size of a client request, in bytes.");
+    public static final ConfigKey<Boolean> FORCE_NEW_CLUSTER = ConfigKey.bool(
+            "force-new-cluster", false, "Restarts this member as a single-member cluster, keeping its data.");
 
     public static final ConfigKey<Boolean> ENABLE_GRPC_GATEWAY =
-            ConfigKey.bool("enable-grpc-gateway", true, "Whether clients may call by HTTP and JSON.");
+            ConfigKey.bool("enable-grpc-gateway", true, "Serves the v3 API as JSON over HTTP (the gRPC gateway).");
 
-    public static final ConfigKey<Boolean> ENABLE_V2 = ConfigKey.bool(
-            "enable-v2", false, "Whether clients may use etcd's v2 API, which later releases of etcd no longer have.");
+    public static final ConfigKey<Boolean> ENABLE_V2 =
+            ConfigKey.bool("enable-v2", false, "Serves etcd's v2 API, which later etcd releases have removed.");
 
     private MemberSettings() {}
 
     static List<Setting> all() {
-        String batching = "Kvorum commits in batches of its own";
+        String batching = "Kvorum batches commits automatically";
         return List.of(
                 Setting.active(MEMBER, NAME),
                 Setting.active(MEMBER, DATA_DIR),
@@ -61,13 +67,14 @@ public final class MemberSettings {
                         Keys.unsigned(
                                 "snapshot-count",
                                 10_000,
-                                "Entries after which data is made durable, and the log before them may go; 0 means the default.")),
+                                "Number of applied entries after which the storage is flushed and the log can be"
+                                        + " truncated; 0 means the default.")),
                 Setting.active(
                         MEMBER,
                         Keys.unsigned(
                                 "snapshot-catchup-entries",
                                 5_000,
-                                "Older entries that the log keeps for slow members; 0 means the default.")),
+                                "Number of older entries kept in the log so that slow followers can catch up; 0 means the default.")),
                 Setting.active(MEMBER, HEARTBEAT_INTERVAL),
                 Setting.active(MEMBER, ELECTION_TIMEOUT),
                 Setting.active(
@@ -75,33 +82,41 @@ public final class MemberSettings {
                         ConfigKey.bool(
                                 "initial-election-tick-advance",
                                 true,
-                                "Shortens a starting member's first wait for a leader.")),
+                                "Shortens the first election timeout after startup.")),
                 Setting.active(
                         MEMBER,
                         ConfigKey.bool(
                                 "pre-vote",
                                 true,
-                                "Whether a member asks before it campaigns, so that one that was cut off does not disturb the others.")),
+                                "Runs a pre-vote before each election, so that a member that was partitioned does not"
+                                        + " disrupt the cluster.")),
                 Setting.active(MEMBER, LISTEN_PEER_URLS),
                 Setting.active(MEMBER, LISTEN_CLIENT_URLS),
                 Setting.active(MEMBER, LISTEN_CLIENT_HTTP_URLS),
                 Setting.active(MEMBER, LISTEN_METRICS_URLS),
                 Setting.ignored(
                         MEMBER,
-                        Keys.unsigned("max-snapshots", 5, "Snapshot files kept."),
-                        "Kvorum keeps what it needs"),
-                Setting.ignored(MEMBER, Keys.unsigned("max-wals", 5, "Log files kept."), "Kvorum keeps what it needs"),
+                        Keys.unsigned("max-snapshots", 5, "Number of snapshot files to keep."),
+                        "Kvorum deletes files that it no longer needs"),
+                Setting.ignored(
+                        MEMBER,
+                        Keys.unsigned("max-wals", 5, "Number of write-ahead log files to keep."),
+                        "Kvorum deletes files that it no longer needs"),
                 Setting.active(MEMBER, QUOTA_BACKEND_BYTES),
                 Setting.ignored(
                         MEMBER,
-                        ConfigKey.text("backend-bbolt-freelist-type", "map", "A detail of etcd's storage."),
-                        "it concerns etcd's storage engine"),
+                        ConfigKey.text(
+                                "backend-bbolt-freelist-type", "map", "Freelist type of bbolt, etcd's storage engine."),
+                        "Kvorum does not use bbolt"),
                 Setting.ignored(
                         MEMBER,
-                        ConfigKey.duration("backend-batch-interval", Duration.ZERO, "Longest time before a commit."),
+                        ConfigKey.duration(
+                                "backend-batch-interval", Duration.ZERO, "Maximum time between two storage commits."),
                         batching),
                 Setting.ignored(
-                        MEMBER, Keys.signed("backend-batch-limit", 0, "Most operations before a commit."), batching),
+                        MEMBER,
+                        Keys.signed("backend-batch-limit", 0, "Maximum number of operations in one storage commit."),
+                        batching),
                 Setting.active(MEMBER, MAX_TXN_OPS),
                 Setting.active(MEMBER, MAX_REQUEST_BYTES),
                 Setting.active(
@@ -111,57 +126,65 @@ public final class MemberSettings {
                                 4_294_967_295L,
                                 0,
                                 4_294_967_295L,
-                                "Calls that a connection may have under way; 0 for any number.")),
+                                "Maximum number of concurrent streams per client connection; 0 means no limit.")),
                 Setting.active(
                         MEMBER,
                         Keys.seconds(
                                 "grpc-keepalive-min-time",
                                 5,
-                                "Shortest time between two pings of a client, or it is disconnected; 0 for any.")),
+                                "Minimum interval between a client's keepalive pings; a client that pings more often is"
+                                        + " disconnected. 0 means no limit.")),
                 Setting.active(
                         MEMBER,
                         Keys.seconds(
                                 "grpc-keepalive-interval",
                                 7_200,
-                                "Idle time after which the server pings a client; 0 for never.")),
+                                "Idle time after which the server sends a keepalive ping to a client; 0 disables pings.")),
                 Setting.active(
                         MEMBER,
                         Keys.seconds(
                                 "grpc-keepalive-timeout",
                                 20,
-                                "How long the answer may take before the connection is closed; with 0 there are no pings.")),
+                                "Timeout for the response to a keepalive ping, after which the connection is closed; 0"
+                                        + " disables pings.")),
                 Setting.ignored(
                                 MEMBER,
-                                ConfigKey.bool("socket-reuse-port", false, "Whether listeners share their port."),
-                                "a port belongs to one member")
+                                ConfigKey.bool(
+                                        "socket-reuse-port",
+                                        false,
+                                        "Sets SO_REUSEPORT on listeners, so that processes can share a port."),
+                                "members cannot share a port")
                         .inFileAs("socket-options.reuse-port"),
                 Setting.always(
                                 MEMBER,
-                                ConfigKey.bool("socket-reuse-address", false, "Whether a port may be taken at once."),
-                                "listeners may")
+                                ConfigKey.bool(
+                                        "socket-reuse-address",
+                                        false,
+                                        "Sets SO_REUSEADDR on listeners, so that a port can be bound again right after a restart."),
+                                "listeners can always rebind their port")
                         .inFileAs("socket-options.reuse-address"),
                 Setting.ignored(
                                 MEMBER,
-                                Keys.seconds("raft-read-timeout", 5, "How long a peer may be silent."),
-                                "the peer transport sees silence by itself")
+                                Keys.seconds("raft-read-timeout", 5, "Read timeout on peer connections."),
+                                "the peer transport detects unresponsive peers itself")
                         .notInFile(),
                 Setting.ignored(
                                 MEMBER,
-                                Keys.seconds("raft-write-timeout", 5, "How long a peer may take to read."),
-                                "the peer transport sees silence by itself")
+                                Keys.seconds("raft-write-timeout", 5, "Write timeout on peer connections."),
+                                "the peer transport detects unresponsive peers itself")
                         .notInFile(),
                 Setting.active(MEMBER, ENABLE_GRPC_GATEWAY),
                 Setting.active(MEMBER, ENABLE_V2),
                 Setting.ignored(
                         MEMBER,
-                        ConfigKey.bool("memory-mlock", false, "Whether memory is locked against swapping."),
-                        "memory is not locked; switch swapping off on this machine instead"),
+                        ConfigKey.bool("memory-mlock", false, "Locks the process's memory to prevent swapping."),
+                        "Kvorum does not lock memory; disable swap on this machine instead"),
                 Setting.active(UNSAFE, FORCE_NEW_CLUSTER),
                 Setting.active(
                         UNSAFE,
                         ConfigKey.bool(
                                 "unsafe-no-fsync",
                                 false,
-                                "Leaves out the syncs of the log: faster, and a loss of power loses data. For tests only.")));
+                                "Disables fsync of the write-ahead log: faster, but a power failure loses data. For tests only.")));
     }
 }

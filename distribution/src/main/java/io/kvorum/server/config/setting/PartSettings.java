@@ -8,31 +8,36 @@ import java.util.List;
 
 /** Kvorum's own settings: which parts make up the server, and what it may use. */
 public final class PartSettings {
-    public static final ConfigKey<String> CONSENSUS = ConfigKey.text("consensus", "raft", "The consensus algorithm.");
+    public static final ConfigKey<String> CONSENSUS = ConfigKey.text("consensus", "raft", "Consensus algorithm.");
     public static final ConfigKey<String> WAL = ConfigKey.text(
             "wal",
             "chronicle",
-            "The write-ahead log. Log file writes the same data without JVM flags, and is the default where those of chronicle are"
-                    + " missing.");
-    public static final ConfigKey<String> STORAGE = ConfigKey.text("storage", "mapdb", "The storage backend.");
+            "Write-ahead log implementation. The implementation named file writes the same format as"
+                    + " chronicle but needs no JVM flags, and is the default when the flags that"
+                    + " chronicle needs are missing.");
+    public static final ConfigKey<String> STORAGE = ConfigKey.text("storage", "mapdb", "Storage backend.");
     /** The name that stands for no transport between members. */
     public static final String NO_PEERS = "none";
 
     public static final ConfigKey<String> PEER_TRANSPORT =
-            ConfigKey.text("peer-transport", "grpc", "The transport between members; none for a single member.");
+            ConfigKey.text("peer-transport", "grpc", "Transport between members; a single member can use none.");
     public static final ConfigKey<String> CLIENT_TRANSPORTS =
-            ConfigKey.text("client-transports", "grpc,http", "The transports for clients, with commas.");
+            ConfigKey.text("client-transports", "grpc,http", "Client transports, comma-separated.");
     public static final ConfigKey<String> PLUGIN_DIR = ConfigKey.text(
-            "plugin-dir", "", "Folder of plug-ins: jars, or folders of jars. Empty means the server's plugins/.");
+            "plugin-dir",
+            "",
+            "Plug-in directory, which holds jars or directories of jars. Empty means plugins/ in the"
+                    + " server's installation.");
     public static final ConfigKey<Long> ROW_CACHE_BYTES = ConfigKey.heapBytes(
-            "row-cache-bytes", 32L << 20, 8, 0, 1L << 40, "Memory for rows that are read or were just written");
+            "row-cache-bytes", 32L << 20, 8, 0, 1L << 40, "Size of the cache for recently read or written rows");
 
     public static final ConfigKey<Long> INDEX_CHECKPOINT_BYTES = ConfigKey.bytes(
             "index-checkpoint-bytes",
             64L << 20,
             0,
             1L << 40,
-            "Writes after which the key index is saved, at the earliest; 0 makes each start read all rows.");
+            "Minimum number of bytes written between two checkpoints of the key index; 0 disables"
+                    + " checkpoints, so that every startup reads all rows.");
 
     private static final long CLIENT_MEMORY_LEAST = 1L << 20;
 
@@ -41,20 +46,21 @@ public final class PartSettings {
                     0,
                     0,
                     1L << 40,
-                    "Memory for requests and answers of all clients; 0 means 3/8 of the heap.")
+                    "Memory limit for the requests and responses of all clients together; 0 means 3/8 of the heap.")
             .withReplacement(
-                    bytes -> bytes > 0 ? Math.max(bytes, CLIENT_MEMORY_LEAST) : bytes,
-                    "no request would have room in less than 1 MiB");
+                    bytes -> bytes > 0 ? Math.max(bytes, CLIENT_MEMORY_LEAST) : bytes, "requests need at least 1 MiB");
 
     public static final ConfigKey<Duration> WARM_UP = ConfigKey.duration(
             "warm-up",
             Duration.ofSeconds(3),
-            "How long a server warms up by calls to itself; twice as long if it serves meanwhile; 0s for never.");
+            "How long the server warms up the JIT compiler with requests to itself; twice as long if it"
+                    + " serves clients meanwhile. 0s disables the warm-up.");
 
     public static final ConfigKey<Duration> PREPARE_AFTER = ConfigKey.duration(
             "prepare-after",
             Duration.ofMinutes(1),
-            "Time after which a server prepares fast starts, if they are not prepared yet; 0s for never.");
+            "Uptime after which the server runs kvorum prepare in the background to speed up later"
+                    + " startups, unless that has been done; 0s disables it.");
 
     private PartSettings() {}
 

@@ -15,13 +15,17 @@ final class SecuritySettings {
         all.add(Setting.active(
                 SECURITY,
                 ConfigKey.text(
-                        "cors", "*", "Origins whose web pages may call, as URLs with port, with commas; * for all.")));
-        all.add(Setting.active(
-                SECURITY,
-                ConfigKey.text(
-                        "host-whitelist",
+                        "cors",
                         "*",
-                        "Host names by which plain HTTP may be called, with commas; * for all.")));
+                        "Origins allowed to make cross-origin (CORS) requests, as comma-separated URLs with port;"
+                                + " * allows all.")));
+        all.add(
+                Setting.active(
+                        SECURITY,
+                        ConfigKey.text(
+                                "host-whitelist",
+                                "*",
+                                "Host names accepted in the Host header of plain HTTP requests, comma-separated; * allows all.")));
         return all;
     }
 }

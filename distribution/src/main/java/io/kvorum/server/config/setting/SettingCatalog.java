@@ -81,10 +81,10 @@ public final class SettingCatalog {
             String gate = SettingTable.BECAME_GATES.get(name);
             String plain = name.substring("experimental-".length());
             if (gate != null) {
-                return "; it became --feature-gates=" + gate + "=true";
+                return "; use --feature-gates=" + gate + "=true instead";
             }
             if (knows(plain)) {
-                return "; it is called --" + plain + " now";
+                return "; it was renamed to --" + plain;
             }
         }
         return NearestName.of(name, names())

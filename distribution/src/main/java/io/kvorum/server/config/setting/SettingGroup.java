@@ -2,7 +2,7 @@ package io.kvorum.server.config.setting;
 
 /** Headings of the help text and the reference page, in their order. */
 public enum SettingGroup {
-    PARTS("Parts"),
+    PARTS("Plug-ins and resources"),
     MEMBER("Member"),
     CLUSTERING("Clustering"),
     SECURITY("Security"),

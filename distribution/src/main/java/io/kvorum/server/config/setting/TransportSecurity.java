@@ -31,46 +31,56 @@ public record TransportSecurity(
         ConfigKey<String> allowedHosts,
         ConfigKey<Boolean> automatic) {
     public static final TransportSecurity CLIENTS = new TransportSecurity(
-            text("cert-file", "Certificate shown to clients, in PEM form, with those between it and its authority."),
-            text("key-file", "Key of that certificate."),
-            bool("client-cert-auth", "Whether clients must show a certificate, whose common name can be a user."),
-            text("trusted-ca-file", "Whose clients to trust; given alone it makes certificates a duty, too."),
-            text("client-cert-file", "Certificate when this server is a client of itself."),
-            text("client-key-file", "Key of that certificate."),
-            text("client-crl-file", "Revoked certificates of clients."),
-            text("client-cert-allowed-cn", "Common names of which a client's certificate must have one, with commas."),
+            text(
+                    "cert-file",
+                    "Server certificate for client connections, in PEM format, followed by any intermediate certificates."),
+            text("key-file", "Private key for --cert-file."),
+            bool(
+                    "client-cert-auth",
+                    "Requires clients to present a certificate; its common name (CN) can serve as the user name."),
+            text("trusted-ca-file", "CA bundle for verifying client certificates; setting it makes them required."),
+            text("client-cert-file", "Client certificate for connections from this server to itself."),
+            text("client-key-file", "Private key for --client-cert-file."),
+            text("client-crl-file", "Certificate revocation list (CRL) for client certificates."),
+            text("client-cert-allowed-cn", "Allowed common names (CN) of client certificates, comma-separated."),
             text(
                     "client-cert-allowed-hostname",
-                    "Host names or addresses, with commas, for one of which a client's certificate must be good."),
-            bool("auto-tls", "Makes a certificate for the client port, which clients cannot verify."));
+                    "Allowed host names or IP addresses, comma-separated; a client certificate must be valid for one of them."),
+            bool("auto-tls", "Generates a self-signed certificate for client connections; clients cannot verify it."));
 
     public static final TransportSecurity PEERS = new TransportSecurity(
-            text("peer-cert-file", "Certificate shown to members, in PEM form."),
-            text("peer-key-file", "Key of that certificate."),
-            bool("peer-client-cert-auth", "Whether members that connect must show a certificate."),
-            text("peer-trusted-ca-file", "Whose members to trust; given alone it makes certificates a duty, too."),
-            text("peer-client-cert-file", "Certificate for connecting to members; empty for --peer-cert-file."),
-            text("peer-client-key-file", "Key of that certificate."),
-            text("peer-crl-file", "Revoked certificates of members."),
-            text("peer-cert-allowed-cn", "Common names of which a member's certificate must have one, with commas."),
+            text("peer-cert-file", "Certificate for peer connections, in PEM format."),
+            text("peer-key-file", "Private key for --peer-cert-file."),
+            bool("peer-client-cert-auth", "Requires connecting peers to present a certificate."),
+            text("peer-trusted-ca-file", "CA bundle for verifying peer certificates; setting it makes them required."),
+            text(
+                    "peer-client-cert-file",
+                    "Client certificate for outgoing peer connections. Empty means --peer-cert-file."),
+            text("peer-client-key-file", "Private key for --peer-client-cert-file."),
+            text("peer-crl-file", "Certificate revocation list (CRL) for peer certificates."),
+            text("peer-cert-allowed-cn", "Allowed common names (CN) of peer certificates, comma-separated."),
             text(
                     "peer-cert-allowed-hostname",
-                    "Host names or addresses, with commas, for one of which a member's certificate must be good."),
-            bool("peer-auto-tls", "Makes a certificate for the peer port, which members cannot verify."));
+                    "Allowed host names or IP addresses, comma-separated; a peer certificate must be valid for one of them."),
+            bool("peer-auto-tls", "Generates a self-signed certificate for peer connections; peers cannot verify it."));
 
     public static final ConfigKey<Boolean> PEER_SKIP_ADDRESS_CHECK = bool(
             "peer-skip-client-san-verification",
-            "Leaves out whether a member connects from a host that its certificate names.");
+            "Skips the check that a peer connects from an address in its certificate's"
+                    + " subject alternative names (SAN).");
     public static final ConfigKey<Long> SELF_SIGNED_YEARS = Keys.unsigned(
-                    "self-signed-cert-validity", 1, "Years that a certificate made by the server is valid; 0 means 1.")
-            .withReplacement(
-                    years -> Math.max(1, Math.min(years, 1_000)), "a certificate is valid for 1 to 1000 years");
+                    "self-signed-cert-validity",
+                    1,
+                    "Validity of generated self-signed certificates, in years; 0 means 1.")
+            .withReplacement(years -> Math.max(1, Math.min(years, 1_000)), "the validity must be 1 to 1000 years");
     public static final ConfigKey<String> CIPHER_SUITES = ConfigKey.text(
-            "cipher-suites", "", "Cipher suites of TLS 1.2 to allow, in order, with commas; empty for the usual ones.");
+            "cipher-suites",
+            "",
+            "Allowed TLS 1.2 cipher suites, comma-separated, in order of preference. Empty means the defaults.");
     public static final ConfigKey<String> VERSION_MIN =
-            ConfigKey.text("tls-min-version", "TLS1.2", "Oldest version of TLS to speak: TLS1.2 or TLS1.3.");
+            ConfigKey.text("tls-min-version", "TLS1.2", "Minimum TLS version: TLS1.2 or TLS1.3.");
     public static final ConfigKey<String> VERSION_MAX =
-            ConfigKey.text("tls-max-version", "", "Newest version of TLS to speak; empty for the newest there is.");
+            ConfigKey.text("tls-max-version", "", "Maximum TLS version. Empty means the newest supported.");
 
     private static ConfigKey<String> text(String name, String doc) {
         return ConfigKey.text(name, "", doc);
@@ -81,7 +91,7 @@ public record TransportSecurity(
     }
 
     static List<Setting> all() {
-        String noClientOfItself = "the server needs no connection to itself";
+        String noClientOfItself = "the server does not connect to itself";
         return List.of(
                 active(CLIENTS.certificate, "client-transport-security.cert-file"),
                 active(CLIENTS.key, "client-transport-security.key-file"),

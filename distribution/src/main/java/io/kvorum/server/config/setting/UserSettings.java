@@ -8,14 +8,17 @@ import java.util.List;
 /** Settings of users (section 2.4 of the contract). */
 public final class UserSettings {
     public static final ConfigKey<String> AUTH_TOKEN =
-            ConfigKey.text("auth-token", "simple", "Kind of tokens: simple, or jwt with options.");
+            ConfigKey.text("auth-token", "simple", "Type of authentication tokens: simple, or jwt with options.");
     public static final ConfigKey<Long> BCRYPT_COST = Keys.unsigned(
-                    "bcrypt-cost", 10, "Effort of a password check, 4 to 31; others count as 10.")
-            .withReplacement(cost -> cost < 4 || cost > 31 ? 10L : cost, "bcrypt knows 4 to 31");
+                    "bcrypt-cost",
+                    10,
+                    "Cost factor of bcrypt password hashes, 4 to 31; other values are treated as 10.")
+            .withReplacement(cost -> cost < 4 || cost > 31 ? 10L : cost, "the bcrypt cost must be 4 to 31");
     public static final ConfigKey<Long> AUTH_TOKEN_TTL = Keys.unsigned(
-                    "auth-token-ttl", 300, "Seconds that a simple token lives without use; 0 means 300.")
+                    "auth-token-ttl", 300, "Time after which an unused simple token expires, in seconds; 0 means 300.")
             .withReplacement(
-                    seconds -> seconds == 0 ? 300L : seconds, "with tokens that do not live nobody could log in");
+                    seconds -> seconds == 0 ? 300L : seconds,
+                    "tokens would expire immediately, so no user could log in");
 
     private UserSettings() {}
 

@@ -54,8 +54,8 @@ public record CommandLine(Action action, Optional<String> configFile, Map<String
                     return;
                 }
                 if (!word.isEmpty() && InvisibleCharacters.trimmed(word).isEmpty()) {
-                    findings.warn("\"" + InvisibleCharacters.shown(word)
-                            + "\" is ignored: a script with carriage returns has such words at the ends of its lines");
+                    findings.warn("ignoring argument \"" + InvisibleCharacters.shown(word)
+                            + "\": it probably comes from a script with Windows (CRLF) line endings");
                 } else if (!word.startsWith("-") || word.equals("-")) {
                     refuseStray(word);
                 } else {
@@ -73,7 +73,7 @@ public record CommandLine(Action action, Optional<String> configFile, Map<String
         private void refuseStray(String word) {
             findings.refuse("\"" + InvisibleCharacters.shown(word) + "\" is not a valid flag"
                     + (LONG_DASH.matcher(word).lookingAt()
-                            ? "; it begins with a long dash, which some editors make of --"
+                            ? "; it begins with a long dash, which some editors substitute for --"
                             : ""));
         }
 
@@ -98,7 +98,7 @@ public record CommandLine(Action action, Optional<String> configFile, Map<String
 
         private void setting(String name, String value) {
             if (SettingTable.FORGOTTEN.contains(name)) {
-                findings.warn("flag --" + name + " is no longer supported, and ignored");
+                findings.warn("flag --" + name + " is no longer supported and is ignored");
             } else if (!catalog.knows(name)) {
                 findings.commandLine(
                         "flag provided but not defined: --" + InvisibleCharacters.shown(name) + catalog.hint(name));

@@ -53,7 +53,7 @@ public final class ConfigFile {
         new Merging().merge(block);
         for (NodeTuple entry : block.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode keyNode)) {
-                findings.warn("a key in " + name + " is no text, and ignored");
+                findings.warn("ignoring a key in " + name + " that is not a string");
                 continue;
             }
             String key = prefix + InvisibleCharacters.trimmed(keyNode.getValue());
@@ -73,7 +73,7 @@ public final class ConfigFile {
         for (NodeTuple entry : block.getValue()) {
             if (entry.getKeyNode() instanceof ScalarNode key
                     && !seen.add(key.getValue().toLowerCase(Locale.ROOT))) {
-                findings.warn(prefix + key.getValue() + " stands twice in " + name + "; the last one counts");
+                findings.warn(prefix + key.getValue() + " appears twice in " + name + "; the last value is used");
             }
         }
     }
@@ -85,7 +85,7 @@ public final class ConfigFile {
                     settingName(fileKey, catalog).or(() -> settingName(fileKey.toLowerCase(Locale.ROOT), catalog));
             if (setting.isEmpty()) {
                 findings.warn("unknown setting " + InvisibleCharacters.shown(fileKey) + " in " + name + " is ignored"
-                        + (catalog.knows(fileKey) ? "; it is a flag only" : catalog.hint(fileKey)));
+                        + (catalog.knows(fileKey) ? "; it is available only as a flag" : catalog.hint(fileKey)));
                 return;
             }
             text(setting.get(), value, catalog, findings).ifPresent(text -> {

@@ -48,7 +48,7 @@ public final class EnvironmentVariables {
                     given.put(name, new Given(name, value, new Origin(source, variable)));
                 }
             } else if (SettingTable.FORGOTTEN.contains(name)) {
-                findings.warn("variable " + variable + " is no longer supported, and ignored");
+                findings.warn("environment variable " + variable + " is no longer supported and is ignored");
             } else {
                 // Only a warning: Kubernetes makes such variables for a service that is called etcd or kvorum.
                 findings.warn("unrecognized environment variable " + variable + catalog.hint(name));

@@ -24,11 +24,11 @@ final class FileText {
             String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             if (text.indexOf('\0') >= 0) {
                 throw new IllegalArgumentException(
-                        "it has zero bytes, as UTF-16 without a byte order mark has them" + SAVE);
+                        "it contains NUL bytes, so it is probably UTF-16 without a byte order mark" + SAVE);
             }
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
         } catch (CharacterCodingException otherCharset) {
-            throw new IllegalArgumentException("it is not written in " + charset + SAVE, otherCharset);
+            throw new IllegalArgumentException("it is not valid " + charset + SAVE, otherCharset);
         }
     }
 

@@ -26,14 +26,14 @@ public record GivenValues(SettingCatalog catalog, Findings findings) {
             if (!catalog.isSecret(name)) {
                 InvisibleCharacters.first(text)
                         .filter(odd -> text.indexOf('\n') < 0)
-                        .ifPresent(odd -> findings.warn(place(given) + " has a character that nobody sees, " + odd
+                        .ifPresent(odd -> findings.warn(place(given) + " contains an invisible character, " + odd
                                 + ": \"" + InvisibleCharacters.shown(text) + "\""));
             }
         });
         if (!trimmed.isEmpty()) {
-            findings.warn("characters that nobody sees are left out at the ends of " + String.join(", ", trimmed)
+            findings.warn("ignoring invisible characters at the start or end of " + String.join(", ", trimmed)
                     + ": " + InvisibleCharacters.first(leftOut.toString()).orElse("")
-                    + (leftOut.indexOf("\r") >= 0 ? ", which files from Windows have at the ends of lines" : ""));
+                    + (leftOut.indexOf("\r") >= 0 ? ", which is part of Windows (CRLF) line endings" : ""));
         }
         return values;
     }

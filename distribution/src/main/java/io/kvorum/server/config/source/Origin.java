@@ -31,9 +31,9 @@ public record Origin(Source source, String place) {
     public String toString() {
         return switch (source) {
             case DEFAULT -> "default";
-            case DEFAULT_ROUTE -> "default, by the address of the default route";
-            case INSTEAD_OF_DEFAULT -> "default here: " + place;
-            case REQUEST_SIZE -> "default, by --max-request-bytes";
+            case DEFAULT_ROUTE -> "default, from the address of the default route";
+            case INSTEAD_OF_DEFAULT -> "adjusted default: " + place;
+            case REQUEST_SIZE -> "default, derived from --max-request-bytes";
             case FILE -> "file " + place;
             case ETCD_VARIABLE, KVORUM_VARIABLE -> "variable " + place;
             case FLAG -> "flag " + place;

@@ -43,8 +43,7 @@ final class YamlText {
             try {
                 Optional<MappingNode> settings = settings(visible);
                 if (!visible.equals(plain)) {
-                    findings.warn("blanks are read in " + file + " where it has characters that nobody sees: "
-                            + oddLine(plain));
+                    findings.warn("treating invisible characters in " + file + " as spaces: " + oddLine(plain));
                 }
                 return settings;
             } catch (YAMLException stillWrong) {
@@ -63,7 +62,8 @@ final class YamlText {
         }
         Node first = documents.next();
         if (hasMore(documents)) {
-            findings.warn("only what stands before the second line --- counts in " + file);
+            findings.warn("only the first YAML document in " + file
+                    + " is used; everything after the next --- line is ignored");
         }
         if (first instanceof MappingNode settings) {
             return Optional.of(settings);
@@ -71,8 +71,7 @@ final class YamlText {
         if (Tag.NULL.equals(first.getTag())) {
             return Optional.empty();
         }
-        throw new YAMLException(
-                "it holds no settings, which have the form \"name: value\", with a blank after the colon");
+        throw new YAMLException("it contains no settings; write each as \"name: value\", with a space after the colon");
     }
 
     private static boolean hasMore(Iterator<Node> documents) {
@@ -95,13 +94,13 @@ final class YamlText {
                 ? "line " + (marked.getProblemMark().getLine() + 1) + ": "
                         + marked.getProblem().replaceFirst("\\. \\(Do not use .* for indentation\\)$", "")
                 : wrong.getMessage();
-        String tabs = cause.contains("TAB") ? "; lines are indented by blanks in YAML, not by tabs" : "";
+        String tabs = cause.contains("TAB") ? "; indent YAML with spaces, not tabs" : "";
         return InvisibleCharacters.shown(cause.strip()) + tabs + oddLineHint(text);
     }
 
     private static String oddLineHint(String text) {
         String odd = oddLine(text);
-        return odd.isEmpty() ? "" : "; it has characters that nobody sees: " + odd;
+        return odd.isEmpty() ? "" : "; it contains invisible characters: " + odd;
     }
 
     /** The first line with such a character, and the character; empty if there is none. */

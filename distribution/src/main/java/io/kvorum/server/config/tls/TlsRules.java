@@ -68,8 +68,8 @@ public final class TlsRules {
                     + ", hostnames=" + quoted(hosts) + ")");
         }
         if (values.get(side.automatic()) && !values.get(side.certificate()).isEmpty()) {
-            findings.warn("--" + side.automatic().name() + " changes nothing: --"
-                    + side.certificate().name() + " is given");
+            findings.warn("--" + side.automatic().name() + " has no effect because --"
+                    + side.certificate().name() + " is set");
         }
         warnOfUselessRules(side);
     }
@@ -133,8 +133,8 @@ public final class TlsRules {
         }
         Stream.of(side.revocations(), side.allowedNames(), side.allowedHosts())
                 .filter(key -> !values.get(key).isEmpty())
-                .forEach(key -> findings.warn("--" + key.name() + " changes nothing for who connects: without --"
-                        + side.clientCertificates().name() + " nobody has to show a certificate"));
+                .forEach(key -> findings.warn("--" + key.name() + " has no effect on incoming connections: without --"
+                        + side.clientCertificates().name() + ", no client certificate is required"));
     }
 
     /** As in etcd; but mostly the file was forgotten, and public authorities give a certificate to anybody. */
@@ -143,8 +143,8 @@ public final class TlsRules {
                 && values.get(side.authorities()).isEmpty()
                 && values.get(listen).urls().stream().anyMatch(UrlList::isSecure)) {
             findings.warn("--" + side.clientCertificates().name() + " without --"
-                    + side.authorities().name() + " lets in whoever has a certificate of any authority that this system"
-                    + " trusts, and nobody else");
+                    + side.authorities().name()
+                    + " accepts any certificate issued by a CA in the system trust store, and no other");
         }
     }
 

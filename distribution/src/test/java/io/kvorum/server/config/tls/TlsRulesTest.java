@@ -101,8 +101,8 @@ class TlsRulesTest {
                 .containsExactly("scheme is HTTP; ignoring --cert-file, --key-file, --client-cert-auth for"
                         + " http://localhost:2379");
         assertThat(read(SECURE + "PAIR client-cert-allowed-cn=alice").warnings())
-                .containsExactly("--client-cert-allowed-cn changes nothing for who connects: without --client-cert-auth"
-                        + " nobody has to show a certificate");
+                .containsExactly("--client-cert-allowed-cn has no effect on incoming connections: without"
+                        + " --client-cert-auth, no client certificate is required");
         assertThat(read(SECURE + "PAIR trusted-ca-file=DIR/ca.pem client-cert-allowed-cn=alice")
                         .warnings())
                 .isEmpty();
@@ -112,12 +112,12 @@ class TlsRulesTest {
     @Test
     void certificatesOfAnyPublicAuthorityAreNotLetInWithoutAWord() {
         assertThat(read(SECURE + "PAIR client-cert-auth").warnings())
-                .containsExactly("--client-cert-auth without --trusted-ca-file lets in whoever has a certificate of any"
-                        + " authority that this system trusts, and nobody else");
+                .containsExactly("--client-cert-auth without --trusted-ca-file accepts any certificate"
+                        + " issued by a CA in the system trust store, and no other");
         assertThat(read("listen-peer-urls=https://127.0.0.1:1 PEERPAIR peer-client-cert-auth")
                         .warnings())
-                .containsExactly("--peer-client-cert-auth without --peer-trusted-ca-file lets in whoever has a"
-                        + " certificate of any authority that this system trusts, and nobody else");
+                .containsExactly("--peer-client-cert-auth without --peer-trusted-ca-file accepts any certificate"
+                        + " issued by a CA in the system trust store, and no other");
         assertThat(read(SECURE + "PAIR client-cert-auth trusted-ca-file=DIR/ca.pem")
                         .warnings())
                 .isEmpty();

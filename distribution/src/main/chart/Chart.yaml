@@ -1,6 +1,6 @@
 apiVersion: v2
 name: kvorum
-description: A strongly consistent key-value store that any etcd client uses
+description: A strongly consistent key-value store compatible with etcd
 type: application
 version: ${project.version}
 appVersion: ${project.version}

@@ -1,18 +1,19 @@
-# Members. To add one later: "kvorumctl member add" with its name and peer URL first, then a larger number here with
+# Number of members. To add one later, run "kvorumctl member add" with its name and peer URL, then increase this number and set
 # initialClusterState=existing.
 replicas: 3
+# What a member without data does: "new" bootstraps a cluster, "existing" joins the running one.
 initialClusterState: new
 
 image:
   repository: kvorum
-  # The chart's own version if empty
+  # Defaults to the chart's appVersion
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# More settings of the members, such as --auto-compaction-retention=1h
+# Additional server flags, such as --auto-compaction-retention=1h
 arguments: []
-# More flags of the JVM. Its heap takes half of the memory limit without -Xmx.
+# Additional JVM options. Without -Xmx, the heap can grow to half of the memory limit.
 javaOptions: ""
 
 resources:
@@ -24,28 +25,30 @@ resources:
 
 storage:
   size: 8Gi
-  # The cluster's default if empty
+  # Empty selects the default StorageClass
   className: ""
 
-# Secrets with tls.crt, tls.key and ca.crt. The names that their certificates need are in docs/packages.md.
+# Names of Secrets that contain tls.crt, tls.key and ca.crt. docs/packages.md lists the DNS names that the certificates need.
 tls:
-  # For clients
+  # Enables TLS for client connections
   secret: ""
-  # Whether clients need a certificate of ca.crt
+  # Requires clients to present a certificate signed by ca.crt. Needs tls.secret.
   clientCertificates: false
-  # Between members
+  # Enables mutual TLS between members
   peerSecret: ""
 
-# Members without data begin with this snapshot. All of them read it, so the volume has to be one that several nodes can mount.
+# Restores a snapshot when the release is first installed. A member that loses its volume or is added later is not restored.
+# All members read the snapshot, so several nodes must be able to mount the volume.
 restore:
-  # Any volume of Kubernetes, such as {persistentVolumeClaim: {claimName: backups}}
+  # Any Kubernetes volume source, such as {persistentVolumeClaim: {claimName: backups}}
   volume: {}
+  # Path of the snapshot in that volume
   file: backup.db
 
 monitoring:
-  # Needs the operator of Prometheus
+  # Creates a ServiceMonitor. Needs the Prometheus Operator.
   serviceMonitor: false
-  # Labels by which Prometheus selects its monitors
+  # Labels by which Prometheus selects the ServiceMonitor
   labels: {}
 
 nodeSelector: {}

@@ -1,4 +1,4 @@
-# While nodes are drained, a majority stays
+# Keeps a quorum while nodes are drained
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

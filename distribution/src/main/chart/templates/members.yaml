@@ -1,5 +1,8 @@
-{{- $client := include "kvorum.clientScheme" . }}
-{{- $peer := include "kvorum.peerScheme" . }}
+{{- if and .Values.tls.clientCertificates (ne (toString .Values.tls.clientCertificates) "false") (not .Values.tls.secret) }}
+{{- fail "tls.clientCertificates requires tls.secret: without it the members would serve plain HTTP to any client" }}
+{{- end }}
+{{- $guards := and .Values.restore.volume (ne (toString .Values.initialClusterState) "existing") }}
+{{- $restores := and $guards .Release.IsInstall }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -9,7 +12,7 @@ metadata:
 spec:
   serviceName: {{ include "kvorum.name" . }}-members
   replicas: {{ .Values.replicas }}
-  # A member is ready when a majority is there, so none waits for the one before it
+  # A member becomes ready only with a quorum, so the pods must start in parallel
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -48,22 +51,38 @@ spec:
           labelSelector:
             matchLabels:
               {{- include "kvorum.selector" . | nindent 14 }}
-      {{- if .Values.restore.volume }}
+      {{- if $guards }}
       initContainers:
-        # Beside the data directory first: a restore that was cut off is not taken for data
         - name: restore
           image: {{ include "kvorum.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command:
             - sh
             - -c
+            {{- if $restores }}
+            # This also runs when a pod has lost its volume, so all other members must first confirm that the member is new.
+            # The snapshot is restored into a separate directory, so that an interrupted restore is not mistaken for data.
             - |
               [ -d /var/lib/kvorum/data ] && exit
+              set -e
+              snapshot=$1
+              shift
+              /opt/kvorum/bin/kvorum await-founders "$@" --data-dir=/var/lib/kvorum/restored
               rm -rf /var/lib/kvorum/restored
-              /opt/kvorum/bin/kvorum restore "$@" --data-dir=/var/lib/kvorum/restored && mv /var/lib/kvorum/restored /var/lib/kvorum/data
+              /opt/kvorum/bin/kvorum restore "$snapshot" "$@" --data-dir=/var/lib/kvorum/restored
+              mv /var/lib/kvorum/restored /var/lib/kvorum/data
             - restore
             - /restore/{{ .Values.restore.file }}
-            {{- include "kvorum.identity" . | nindent 12 }}
+            {{- include "kvorum.arguments" . | nindent 12 }}
+            {{- else }}
+            # Starting empty would hide that the snapshot was not restored.
+            - |
+              [ -d /var/lib/kvorum/data ] && exit
+              echo "This member has no data, and restore.volume applies only to helm install." >&2
+              echo "To join the running cluster, run kvorumctl member add and set initialClusterState=existing." >&2
+              echo "To restore the snapshot, uninstall the release, delete its volume claims and install it again." >&2
+              exit 1
+            {{- end }}
           env:
             {{- include "kvorum.environment" . | nindent 12 }}
           resources:
@@ -71,46 +90,24 @@ spec:
           securityContext:
             {{- include "kvorum.confined" . | nindent 12 }}
           volumeMounts:
-            - {name: data, mountPath: /var/lib/kvorum}
-            - {name: temporary, mountPath: /tmp}
+            {{- include "kvorum.mounts" . | nindent 12 }}
+            {{- if $restores }}
             - {name: restore, mountPath: /restore, readOnly: true}
+            {{- end }}
       {{- end }}
       containers:
         - name: kvorum
           image: {{ include "kvorum.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args:
-            {{- include "kvorum.identity" . | nindent 12 }}
-            - --initial-cluster-state={{ .Values.initialClusterState }}
-            - --data-dir=/var/lib/kvorum/data
-            - --listen-peer-urls={{ $peer }}://0.0.0.0:2380
-            - --listen-client-urls={{ $client }}://0.0.0.0:2379
-            - --advertise-client-urls={{ $client }}://$(POD_NAME).{{ include "kvorum.name" . }}-members.{{ .Release.Namespace }}.svc:2379
-            - --listen-metrics-urls=http://0.0.0.0:2381
-            {{- if .Values.tls.secret }}
-            - --cert-file=/tls/client/tls.crt
-            - --key-file=/tls/client/tls.key
-            {{- if .Values.tls.clientCertificates }}
-            - --trusted-ca-file=/tls/client/ca.crt
-            - --client-cert-auth
-            {{- end }}
-            {{- end }}
-            {{- if .Values.tls.peerSecret }}
-            - --peer-cert-file=/tls/peer/tls.crt
-            - --peer-key-file=/tls/peer/tls.key
-            - --peer-trusted-ca-file=/tls/peer/ca.crt
-            - --peer-client-cert-auth
-            {{- end }}
-            {{- with .Values.arguments }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+            {{- include "kvorum.arguments" . | nindent 12 }}
           env:
             {{- include "kvorum.environment" . | nindent 12 }}
           ports:
             - {name: client, containerPort: 2379}
             - {name: peer, containerPort: 2380}
             - {name: metrics, containerPort: 2381}
-          # Half an hour for a majority to come, and for a member to get what it missed
+          # Allows 30 minutes to reach a quorum and catch up with the leader
           startupProbe:
             httpGet: {path: /readyz, port: metrics}
             periodSeconds: 5
@@ -130,14 +127,7 @@ spec:
           securityContext:
             {{- include "kvorum.confined" . | nindent 12 }}
           volumeMounts:
-            - {name: data, mountPath: /var/lib/kvorum}
-            - {name: temporary, mountPath: /tmp}
-            {{- if .Values.tls.secret }}
-            - {name: client-tls, mountPath: /tls/client, readOnly: true}
-            {{- end }}
-            {{- if .Values.tls.peerSecret }}
-            - {name: peer-tls, mountPath: /tls/peer, readOnly: true}
-            {{- end }}
+            {{- include "kvorum.mounts" . | nindent 12 }}
       volumes:
         - name: temporary
           emptyDir: {}
@@ -149,9 +139,9 @@ spec:
         - name: peer-tls
           secret: {secretName: {{ . }}, defaultMode: 0440}
         {{- end }}
-        {{- with .Values.restore.volume }}
+        {{- if $restores }}
         - name: restore
-          {{- toYaml . | nindent 10 }}
+          {{- toYaml .Values.restore.volume | nindent 10 }}
         {{- end }}
   volumeClaimTemplates:
     - metadata:

@@ -1,4 +1,4 @@
-# Where clients connect
+# The endpoint for clients
 apiVersion: v1
 kind: Service
 metadata:
@@ -11,7 +11,7 @@ spec:
   ports:
     - {name: client, port: 2379, targetPort: client}
 ---
-# Gives each member a name. Members have to find each other before they are ready.
+# Gives each member a DNS name. Members must be able to resolve each other before they are ready.
 apiVersion: v1
 kind: Service
 metadata:

@@ -16,9 +16,11 @@ import io.kvorum.server.logging.UnconfiguredLogback;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.runtime.OldGeneration;
 import io.kvorum.server.runtime.ProcessMetrics;
+import io.kvorum.server.wiring.FounderBarrier;
 import io.kvorum.server.wiring.Node;
 import io.kvorum.server.wiring.RemovedMemberException;
 import io.kvorum.spi.ComponentException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -80,8 +82,14 @@ public final class Main {
                 PrepareCommand.run(List.of(arguments).subList(1, arguments.length));
                 return 0;
             }
-            Request request = new ConfigurationSources(arguments, environment).read(InstalledPlugins::registry);
+            boolean awaitsFounders = arguments.length > 0 && arguments[0].equals(FounderBarrier.COMMAND);
+            String[] flags = awaitsFounders ? Arrays.copyOfRange(arguments, 1, arguments.length) : arguments;
+            Request request = new ConfigurationSources(flags, environment).read(InstalledPlugins::registry);
             if (request instanceof Request.Start start) {
+                if (awaitsFounders) {
+                    FounderBarrier.await(start.configuration());
+                    return 0;
+                }
                 return serve(start.configuration(), SystemdNotice.of(environment));
             }
             print(request);

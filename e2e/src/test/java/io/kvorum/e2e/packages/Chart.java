@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The Helm chart as it stands in the sources. */
 public final class Chart {
@@ -22,6 +23,16 @@ public final class Chart {
      * @param values such as {@code replicas=1}
      */
     public static Path render(Path directory, String... values) throws IOException {
+        return template(
+                directory, Stream.of(values).map(value -> "--set=" + value).toList());
+    }
+
+    /**
+     * Runs {@code helm template} with these options and returns the file of manifests.
+     *
+     * @throws AssertionError with Helm's output if it rejects the values
+     */
+    static Path template(Path directory, List<String> options) throws IOException {
         Path helm = Programs.require("helm");
         Path chart = directory.resolve("chart");
         Files.createDirectories(chart.resolve("templates"));
@@ -33,9 +44,7 @@ public final class Chart {
             }
         }
         List<String> command = new ArrayList<>(List.of(helm.toString(), "template", "kvorum", chart.toString()));
-        for (String value : values) {
-            command.add("--set=" + value);
-        }
+        command.addAll(options);
         Path objects = directory.resolve("objects.yaml");
         try (ChildProcess process = ChildProcess.start(command, directory, objects, Map.of())) {
             if (process.exitStatus() != 0) {

@@ -2,32 +2,30 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.client.EtcdClient;
-import io.kvorum.client.TlsOptions;
 import io.kvorum.e2e.Http;
-import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
+import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of the chart's pods, run here: only addresses and folders are others. */
+/** Runs the commands of the chart's pods, with the certificates that {@code docs/packages.md} asks for. */
 @OnRequest
 final class ChartIT {
     private static final int MEMBERS = 3;
-    private static final List<String> PORTS = List.of("2379", "2380", "2381");
-
-    /** For each member a port of this machine in place of each of its own. */
-    private final List<Map<String, String>> ports = new ArrayList<>();
+    private static final String RESTORE = "--set=restore.volume.emptyDir.medium=Memory";
+    private static final String TLS = "--set=tls.secret=client,tls.clientCertificates=true,tls.peerSecret=peer";
+    private static final String SERVING = "serving client traffic";
 
     private final TestAuthority authority = new TestAuthority("authority");
 
@@ -35,106 +33,109 @@ final class ChartIT {
     Path directory;
 
     @Test
-    void threeMembersBeginWithTheSnapshotAndSpeakTls() throws IOException {
-        for (int member = 0; member < MEMBERS; member++) {
-            ports.add(Map.of(PORTS.get(0), freePort(), PORTS.get(1), freePort(), PORTS.get(2), freePort()));
-        }
-        saveBackup();
-        writeSecret("client");
-        writeSecret("peer");
-        Path objects = Chart.render(
-                directory,
-                "restore.volume.emptyDir.medium=Memory",
-                "tls.secret=client",
-                "tls.clientCertificates=true",
-                "tls.peerSecret=peer");
-        Tree pod = Tree.read(objects, "StatefulSet").at("spec", "template", "spec");
-        List<ServerProcess> servers = new ArrayList<>();
-        try {
-            for (int member = 0; member < MEMBERS; member++) {
-                Path folder = Files.createDirectories(directory.resolve("pod-" + member));
-                run(onThisMachine(pod.texts("initContainers", 0, "command"), member));
-                ServerProcess server = ServerProcess.in(folder);
-                servers.add(server);
-                server.run(onThisMachine(pod.texts("containers", 0, "args"), member));
+    void membersRestoreTheSnapshotAtInstallationAndNotAfterLosingAVolume() throws IOException {
+        writeSecret("client", "kvorum.default.svc", "*.kvorum-members.default.svc");
+        writeSecret("peer", "*.kvorum-members.default.svc");
+        Tree spec = podSpec(RESTORE, TLS);
+        try (ChartPods pods = new ChartPods(directory)) {
+            saveBackup(pods);
+            restoreOnlyTheFirstMember(pods, spec);
+            List<ChildProcess> members = new ArrayList<>();
+            for (int pod = 0; pod < MEMBERS; pod++) {
+                members.add(pods.startPod(spec, pod));
             }
-            servers.forEach(ServerProcess::awaitServing);
-            for (int member = 0; member < MEMBERS; member++) {
+            members.forEach(member -> awaitLog(member, SERVING));
+            for (int pod = 0; pod < MEMBERS; pod++) {
                 for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
-                    String path = pod.text("containers", 0, probe, "httpGet", "path");
-                    String metrics = "http://127.0.0.1:" + ports.get(member).get(PORTS.get(2));
-                    assertThat(Http.get(metrics + path).statusCode()).as(probe).isEqualTo(200);
+                    String url = "http://127.0.0.1:" + pods.port(pod, ChartPods.METRICS_PORT)
+                            + spec.text("containers", 0, probe, "httpGet", "path");
+                    assertThat(Http.get(url).statusCode()).as(probe).isEqualTo(200);
                 }
-                String clients = "https://127.0.0.1:" + ports.get(member).get(PORTS.get(0));
-                try (EtcdClient client =
-                        EtcdClient.to(List.of(clients)).tls(certificates()).build()) {
-                    assertThat(client.get("kept")).contains("yes");
-                    assertThat(client.cluster()
-                                    .memberList(MemberListRequest.getDefaultInstance())
-                                    .getMembersCount())
-                            .isEqualTo(MEMBERS);
-                }
+                assertThat(ctl(pods, ChartPods.host(pod), pod, "get", "kept")).isEqualTo("kept\nyes\n");
             }
-        } finally {
-            servers.forEach(ServerProcess::close);
+            assertThat(ctl(pods, "kvorum.default.svc", 0, "member", "list")).hasLineCount(MEMBERS);
+
+            // No helm upgrade follows, and no member is up to say that the cluster exists.
+            members.forEach(ChildProcess::stop);
+            pods.loseVolume(2);
+            ChildProcess init = pods.startInitContainer(spec, 2);
+            awaitLog(init, "waiting for the other founding members");
+            pods.startPod(spec, 0);
+
+            assertThat(init.exitStatus()).as(init.log()).isOne();
+            assertThat(init.log()).contains("kvorum-2 has already run in this cluster", "member remove");
+            assertThat(pods.volume(2).resolve("data")).doesNotExist();
         }
     }
 
-    private static String freePort() {
-        return Integer.toString(ServerProcess.freePort());
+    @Test
+    void afterAnUpgradeAMemberWithoutDataNeitherRestoresNorStartsEmpty() throws IOException {
+        Tree spec = podSpec(RESTORE, "--is-upgrade", "--set=replicas=4");
+        try (ChartPods pods = new ChartPods(directory)) {
+            ChildProcess added = pods.startInitContainer(spec, 3);
+            assertThat(added.exitStatus()).isOne();
+            assertThat(added.log()).contains("restore.volume applies only to helm install");
+
+            Files.createDirectories(pods.volume(0).resolve("data"));
+            assertThat(pods.startInitContainer(spec, 0).exitStatus()).isZero();
+        }
     }
 
-    /** As Kubernetes shows a secret to a pod. */
-    private void writeSecret(String name) throws IOException {
+    /** The others must then get their confirmation from a member that runs without a quorum. */
+    private static void restoreOnlyTheFirstMember(ChartPods pods, Tree spec) throws IOException {
+        ChildProcess first = pods.startInitContainer(spec, 0);
+        ChildProcess second = pods.startInitContainer(spec, 1);
+        awaitLog(first, "peer-urls=[https://" + ChartPods.host(2));
+        ChartPods.kill(second);
+        ChildProcess third = pods.startInitContainer(spec, 2);
+        assertThat(first.exitStatus()).as(first::log).isZero();
+        ChartPods.kill(third);
+    }
+
+    private Tree podSpec(String... options) throws IOException {
+        return Tree.read(Chart.template(directory, List.of(options)), "StatefulSet")
+                .at("spec", "template", "spec");
+    }
+
+    private static void awaitLog(ChildProcess process, String text) {
+        Await.answer(Duration.ofMinutes(3), process::log, () -> {
+            assertThat(process.isAlive()).as(process::log).isTrue();
+            return Optional.of(process.log()).filter(log -> log.contains(text));
+        });
+    }
+
+    /** Writes the files as Kubernetes mounts a secret. */
+    private void writeSecret(String name, String... hosts) throws IOException {
+        assertThat(Files.readString(Path.of("../docs/packages.md")))
+                .contains(List.of(hosts).stream().map(host -> "`" + host + "`").toList());
         Path folder = Files.createDirectories(directory.resolve("tls").resolve(name));
         authority.own().writeCertificate(folder.resolve("ca.crt"));
-        IssuedCertificate issued = authority.issue(name, "127.0.0.1", "localhost");
+        IssuedCertificate issued = authority.issue(name, hosts);
         issued.writeCertificate(folder.resolve("tls.crt"));
         issued.writeKey(folder.resolve("tls.key"));
     }
 
-    private TlsOptions certificates() {
-        Path secret = directory.resolve("tls/client");
-        return TlsOptions.usual()
-                .withAuthorities(secret.resolve("ca.crt"))
-                .withCertificate(secret.resolve("tls.crt"), secret.resolve("tls.key"));
-    }
-
-    private void saveBackup() throws IOException {
+    private void saveBackup(ChartPods pods) throws IOException {
         try (ServerProcess server = ServerProcess.in(Files.createDirectory(directory.resolve("saved")))
                         .start();
                 EtcdClient client = EtcdClient.of(server.endpoint())) {
             client.put("kept", "yes");
-            String program = PackagedServer.HOME.resolve("bin/kvorumctl").toString();
-            run(List.of(program, "--endpoints=" + server.endpoint(), "snapshot", "save", "backup.db"));
+            output(pods.startClient(List.of("--endpoints=" + server.endpoint(), "snapshot", "save", "backup.db")));
         }
     }
 
-    private List<String> onThisMachine(List<String> words, int member) {
-        return words.stream().map(word -> onThisMachine(word, member)).toList();
+    private static String ctl(ChartPods pods, String host, int pod, String... command) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--endpoints=https://" + host + ":" + pods.port(pod, ChartPods.CLIENT_PORT),
+                "--cacert=tls/client/ca.crt",
+                "--cert=tls/client/tls.crt",
+                "--key=tls/client/tls.key"));
+        arguments.addAll(List.of(command));
+        return output(pods.startClient(arguments));
     }
 
-    private String onThisMachine(String word, int member) {
-        String replaced = word.replace("$(POD_NAME)", "kvorum-" + member)
-                .replace("/var/lib/kvorum", directory.resolve("pod-" + member).toString())
-                .replace("/tls/", directory + "/tls/")
-                .replace("/restore/", directory + "/")
-                .replace("/opt/kvorum", PackagedServer.HOME.toString());
-        for (String port : PORTS) {
-            replaced = replaced.replace(
-                    "0.0.0.0:" + port, "127.0.0.1:" + ports.get(member).get(port));
-            for (int other = 0; other < MEMBERS; other++) {
-                replaced = replaced.replace(
-                        "kvorum-" + other + ".kvorum-members.default.svc:" + port,
-                        "127.0.0.1:" + ports.get(other).get(port));
-            }
-        }
-        return replaced;
-    }
-
-    private void run(List<String> command) {
-        try (ChildProcess process = ChildProcess.start(command, directory, directory.resolve("run.log"), Map.of())) {
-            assertThat(process.exitStatus()).as(process.log()).isZero();
-        }
+    private static String output(ChildProcess process) {
+        assertThat(process.exitStatus()).as(process::log).isZero();
+        return process.log();
     }
 }

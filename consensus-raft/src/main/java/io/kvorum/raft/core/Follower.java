@@ -154,12 +154,13 @@ final class Follower extends Role {
 
     @Override
     public void onHeartbeat(MemberId from, Message.Heartbeat heartbeat) {
-        if (heartbeat.commit() > member.log().lastIndex()) {
-            throw new ImplausibleMessageException("entry " + heartbeat.commit() + " is committed, but the log ends at "
-                    + member.log().lastIndex());
+        if (!member.rollbackDetector().admits(from, heartbeat)) {
+            return;
         }
         follow(from);
-        learnCommit(from, heartbeat.commit());
+        if (member.rollbackDetector().logIsVerified()) {
+            learnCommit(from, heartbeat.commit());
+        }
         member.outbox().send(from, new Message.HeartbeatResponse(member.term(), heartbeat.round()));
     }
 
@@ -173,7 +174,7 @@ final class Follower extends Role {
         }
         if (request.previousIndex() < log.commit()) {
             // Late: what is committed here is in the leader's log too.
-            member.outbox().accept(from, new Message.AppendAccepted(member.term(), log.commit()));
+            member.acknowledge(from, log.commit());
             return;
         }
         long termHere = log.termAt(request.previousIndex());
@@ -189,7 +190,7 @@ final class Follower extends Role {
         boolean notice = request.entries().isEmpty() && agreed == accepted && log.commit() > commitBefore;
         if (!notice) {
             accepted = agreed;
-            member.outbox().accept(from, new Message.AppendAccepted(member.term(), agreed));
+            member.acknowledge(from, agreed);
         }
     }
 
@@ -212,10 +213,7 @@ final class Follower extends Role {
         }
         // The log has all that is in the snapshot.
         learnCommit(from, offer.meta().index());
-        member.outbox()
-                .promise(
-                        from,
-                        new Message.AppendAccepted(member.term(), member.log().commit()));
+        member.acknowledge(from, member.log().commit());
     }
 
     /** The logs cannot agree where this one has a later term than the leader at the point it asked for. */

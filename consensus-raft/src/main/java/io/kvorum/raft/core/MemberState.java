@@ -50,6 +50,7 @@ final class MemberState {
     private boolean logLacksSpace;
     private final LeaderWait leaderWait = new LeaderWait();
     private final Newcomers newcomers = new Newcomers(this);
+    private final RollbackDetector rollbackDetector;
     private Membership introduced = Membership.EMPTY;
     private Optional<Installation> installation = Optional.empty();
 
@@ -62,6 +63,7 @@ final class MemberState {
         this.log = new RaftLog(recovered);
         this.term = recovered.hardState().term();
         this.vote = recovered.hardState().vote();
+        this.rollbackDetector = new RollbackDetector(this, term);
         setMembership(recovered.membership(), recovered.appliedIndex());
         takeCommittedMemberships();
     }
@@ -140,6 +142,16 @@ final class MemberState {
         return leader.isPresent() && !newcomers.isVisitor(leader.get());
     }
 
+    RollbackDetector rollbackDetector() {
+        return rollbackDetector;
+    }
+
+    /** Tells the leader, once it is durable, that the log matches the leader's up to {@code index}. */
+    void acknowledge(MemberId to, long index) {
+        rollbackDetector.acknowledged();
+        outbox.accept(to, new Message.AppendAccepted(term, index));
+    }
+
     Newcomers newcomers() {
         return newcomers;
     }
@@ -200,6 +212,7 @@ final class MemberState {
 
     void tick() {
         leaderWait.tick();
+        rollbackDetector.tick();
         if (heldTicks > 0 && --heldTicks == 0) {
             releaseHeld();
         }

@@ -146,6 +146,7 @@ public final class RaftCore implements Transitions {
      * Input: a message arrived, which has passed the {@link MessageRules}.
      *
      * @throws ImplausibleMessageException if no member in order can have sent it to this one
+     * @throws RolledBackException if it shows that this member has lost entries that it acknowledged
      */
     public void receive(MemberId from, Message message) {
         if (gate.admits(from, message)) {
@@ -229,9 +230,7 @@ public final class RaftCore implements Transitions {
         SnapshotMeta meta = installation.meta();
         member.log().reset(meta.index(), meta.term());
         member.setMembership(meta.membership(), meta.index());
-        member.leader()
-                .ifPresent(leader ->
-                        member.outbox().promise(leader, new Message.AppendAccepted(member.term(), meta.index())));
+        member.leader().ifPresent(leader -> member.acknowledge(leader, meta.index()));
     }
 
     /** Input, before {@link #start}: the machine has taken over this snapshot, and a crash kept the log from hearing of it. */

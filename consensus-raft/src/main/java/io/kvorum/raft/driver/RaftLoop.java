@@ -1,6 +1,7 @@
 package io.kvorum.raft.driver;
 
 import io.kvorum.raft.core.RaftCore;
+import io.kvorum.raft.core.RolledBackException;
 import io.kvorum.raft.core.log.LogEntry;
 import io.kvorum.raft.core.message.Envelope;
 import io.kvorum.raft.core.message.ImplausibleMessageException;
@@ -40,6 +41,7 @@ final class RaftLoop {
     private static final Logger LOG = LoggerFactory.getLogger(RaftLoop.class);
     private static final int BATCH_MAIL_MAX = 4096;
 
+    private final NodeRuntime runtime;
     private final RaftCore core;
     private final LogWriter writer;
     private final EntryDelivery delivery;
@@ -83,6 +85,7 @@ final class RaftLoop {
             Mailbox<Mail> requests,
             Signal signal,
             RaftSettings settings) {
+        this.runtime = runtime;
         this.core = core;
         this.writer = writer;
         this.delivery = delivery;
@@ -246,6 +249,9 @@ final class RaftLoop {
             core.receive(incoming.from(), incoming.message());
         } catch (ImplausibleMessageException refusal) {
             peers.refuse(incoming.from(), refusal);
+        } catch (RolledBackException rolledBack) {
+            stop();
+            runtime.halt(rolledBack.getMessage(), null);
         }
     }
 

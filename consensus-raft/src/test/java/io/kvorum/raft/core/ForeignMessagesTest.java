@@ -158,8 +158,8 @@ final class ForeignMessagesTest {
 
     @Test
     void whatIsCommittedIsInTheLog() {
-        assertThatThrownBy(() -> core.receive(LEADER, new Message.Heartbeat(TERM, 2, 2)))
-                .isInstanceOf(ImplausibleMessageException.class);
+        core.receive(LEADER, new Message.Heartbeat(TERM, 2, 2));
+        assertThat(settle()).isEmpty();
         assertThat(core.commitIndex()).isEqualTo(1);
     }
 

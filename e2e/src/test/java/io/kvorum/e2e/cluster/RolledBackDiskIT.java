@@ -1,0 +1,51 @@
+package io.kvorum.e2e.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member that is restarted from an old copy of its data directory. */
+final class RolledBackDiskIT {
+    @Test
+    void theMemberExitsAndSaysThatItsDataIsTooOld(@TempDir Path directory) throws IOException {
+        // A new leader would not know what the member acknowledged, so the election timeout is long.
+        try (TestCluster cluster =
+                TestCluster.start(directory, 3, "--election-timeout=4000", "--wal-chronicle-segment-bytes=8388608")) {
+            ClusterMember member = cluster.follower();
+            Path data = member.process().directory().resolve("data");
+            Path yesterday = data.resolveSibling("yesterday");
+            member.process().stop();
+            copy(data, yesterday);
+
+            cluster.restart(member);
+            member.process().awaitServing();
+            for (int i = 0; i < 5; i++) {
+                member.client().put("today", "value " + i);
+            }
+            cluster.awaitAgreement();
+            member.process().stop();
+            Files.move(data, data.resolveSibling("today"));
+            Files.move(yesterday, data);
+            cluster.restart(member);
+
+            assertThat(member.process().exitStatus()).isEqualTo(1);
+            assertThat(member.process().log())
+                    .contains("this member's data is older than what it acknowledged", "Replace the member")
+                    .doesNotContain("peer port");
+            cluster.leaderAmong(cluster.othersThan(member)).client().put("afterwards", "works");
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+}

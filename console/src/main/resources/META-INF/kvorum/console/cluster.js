@@ -42,6 +42,14 @@ function slowest(name, labels) {
     return (before, now) => quantile(before, now, name, 0.99, labels);
 }
 
+/** The alarms that a status lists among its errors. The Alarm call would add a log entry, and so count as a write. */
+function alarmsIn(status) {
+    return (status.errors ?? [])
+        .map(error => /^memberID:(\d+) alarm:(\w+)/.exec(error))
+        .filter(Boolean)
+        .map(([, memberID, alarm]) => ({memberID, alarm}));
+}
+
 export function clusterPage() {
     const trouble = element('div');
     const facts = element('div');
@@ -62,16 +70,15 @@ export function clusterPage() {
     let unreachable = [];
 
     async function read() {
-        const [status, list, raised] = await Promise.all([
+        const [status, list] = await Promise.all([
             call('maintenance/status'),
             call('cluster/member/list', {linearizable: false}).catch(() => ({})),
-            call('maintenance/alarm', {action: 'GET'}).catch(() => ({})),
         ]);
         // Drawn again only after a change, so that a button keeps the focus.
-        const now = JSON.stringify([status, list, raised, unreachable]);
+        const now = JSON.stringify([status, list, unreachable]);
         if (now !== shown) {
             shown = now;
-            draw(status, list.members ?? [], raised.alarms ?? []);
+            draw(status, list.members ?? [], alarmsIn(status));
         }
     }
 

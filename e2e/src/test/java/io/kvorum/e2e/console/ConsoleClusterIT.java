@@ -2,6 +2,7 @@ package io.kvorum.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Path;
@@ -89,6 +90,18 @@ final class ConsoleClusterIT {
 
     private static boolean alarms() {
         return store().call("maintenance/alarm", Map.of("action", "GET")).has("alarms");
+    }
+
+    @Test
+    void anOpenConsoleWritesNothing() {
+        TestMember leader = cluster.leader();
+        Await.until(
+                () -> "the cluster version, which a new cluster writes by itself",
+                () -> !leader.status().orElseThrow().getStorageVersion().isEmpty());
+        long before = leader.status().orElseThrow().getRaftIndex();
+        open(leader);
+        browser.await("performance.getEntriesByName(location.origin + '/v3/maintenance/status').length >= 3");
+        assertThat(leader.status().orElseThrow().getRaftIndex()).isEqualTo(before);
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * What a member does when others refuse to talk to it: it goes when its cluster has removed it (C66), a moment later, and else says once
@@ -35,7 +36,12 @@ final class RefusedByPeers implements Consumer<PeerRefusal> {
             // Whoever asked for the removal may ask here, and is answered first.
             runtime.schedule(lane, DELAY, () -> runtime.halt(Removal.REASON, null));
         } else if (said.size() < SAID_MAX && said.add(refusal)) {
-            LOG.atWarn().addKeyValue("details", refusal.sentence()).log(message(refusal.reason()));
+            LoggingEventBuilder warning = LOG.atWarn().addKeyValue("details", refusal.sentence());
+            if (refusal.reason() == PeerRefusal.Reason.CLUSTER_MISMATCH) {
+                // Startup scripts such as Bitnami's look for this field of etcd's JSON log.
+                warning = warning.addKeyValue("error", "cluster ID mismatch");
+            }
+            warning.log(message(refusal.reason()));
         }
     }
 

@@ -37,7 +37,12 @@ final class Intruder implements AutoCloseable {
      * @param claimed who he says that he is
      */
     Intruder(long clusterId, MemberId claimed, ClusterMember member) {
-        target = new MemberId(member.awaitStatus().getHeader().getMemberId());
+        this(clusterId, claimed, new MemberId(member.awaitStatus().getHeader().getMemberId()), member);
+    }
+
+    /** @param target the id that it expects at the member's peer URL */
+    Intruder(long clusterId, MemberId claimed, MemberId target, ClusterMember member) {
+        this.target = target;
         PeerTransportFactory factory = ServiceLoader.load(KvorumPlugin.class).stream()
                 .flatMap(plugin -> plugin.get().peerTransportFactories().stream())
                 .filter(offered -> offered.name().equals("grpc"))

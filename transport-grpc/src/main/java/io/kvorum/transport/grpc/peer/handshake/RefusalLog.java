@@ -27,7 +27,11 @@ final class RefusalLog {
     void refused(PeerIdentity sender, Refusal refusal) {
         count(refusal);
         if (first("in", sender.describe(), refusal)) {
-            LOG.warn("refused {}: {}", sender.describe(), refusal.sentence());
+            // Startup scripts such as Bitnami's learn from these words of etcd that the cluster expects another member
+            // here.
+            String summary =
+                    refusal.reason() == RefusalReason.WRONG_TARGET ? "ignored streaming request; ID mismatch: " : "";
+            LOG.warn("{}refused {}: {}", summary, sender.describe(), refusal.sentence());
         }
     }
 

@@ -236,7 +236,12 @@ final class PeerLink {
             }
             accepted = true;
             connectedSince = Math.max(1, environment.nanoseconds());
-            LOG.info("{} connection to member {} at {}", urgency, peer.id(), connection.authority());
+            // Startup scripts such as Bitnami's wait for these words of etcd.
+            LOG.info(
+                    "established TCP streaming connection with remote peer {} at {} ({} messages)",
+                    peer.id(),
+                    connection.authority(),
+                    urgency);
             if (urgency == Urgency.URGENT) {
                 ping();
                 timer = loop.scheduleWithFixedDelay(this::ping, PING_MILLIS, PING_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,0 +1,34 @@
+package io.kvorum.e2e.cluster;
+
+import io.kvorum.api.etcdserverpb.ResponseHeader;
+import io.kvorum.spi.MemberId;
+import io.kvorum.testing.Await;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The lines of etcd's log from which Bitnami's startup script learns whether a member still belongs to its cluster. */
+final class StartupScriptsIT {
+    @Test
+    void aMemberLogsWhetherItsPeersAcceptIt(@TempDir Path directory) {
+        try (TestCluster cluster = TestCluster.start(directory, 2, TestCluster.patient())) {
+            awaitLine(cluster.member(1), "established TCP streaming connection with remote peer");
+
+            ResponseHeader peer = cluster.member(2).awaitStatus().getHeader();
+            try (Intruder expectsAnother = new Intruder(
+                    peer.getClusterId(), new MemberId(peer.getMemberId()), new MemberId(7), cluster.member(1))) {
+                awaitLine(cluster.member(1), "ignored streaming request; ID mismatch");
+            }
+
+            ClusterMember outsider = cluster.prepare("outsider", "--log-format=json", "--initial-cluster-token=other");
+            outsider.launch(cluster.initialCluster(), "new");
+            awaitLine(outsider, "\"error\":\"cluster ID mismatch\"");
+        }
+    }
+
+    private static void awaitLine(ClusterMember member, String text) {
+        Await.until(
+                () -> text + " in\n" + member.process().log(),
+                () -> member.process().log().contains(text));
+    }
+}

@@ -15,6 +15,9 @@ final class MemberMetrics {
     static void register(Metrics metrics, Configuration configuration, StorageBackend storage) {
         FeatureGates gates = configuration.get(TuningSettings.FEATURE_GATES);
         for (FeatureGate gate : FeatureGate.values()) {
+            if (!gate.isInReference()) {
+                continue;
+            }
             int open = gates.isOpen(gate) ? 1 : 0;
             metrics.gauge(
                     "etcd_server_feature_enabled",

@@ -86,8 +86,7 @@ final class EverySettingCountsTest {
     @EnumSource
     void aFeatureGateIsReadOrWarnsThatItIsNot(FeatureGate gate) {
         boolean all = gate == FeatureGate.ALL_ALPHA || gate == FeatureGate.ALL_BETA;
-        boolean open =
-                gate.etcdName().equals("FastLeaseKeepAlive") || gate.etcdName().startsWith("TxnMode");
+        boolean open = gate.stage() == FeatureGate.Stage.BETA && !all;
         String needed = gate == FeatureGate.LEASE_CHECKPOINT_PERSIST ? "LeaseCheckpoint=true," : "";
         String change = gate.etcdName() + "=" + !open;
         boolean warns = warnings("--feature-gates=" + needed + change).stream()

@@ -489,7 +489,9 @@ final class ConfigurationTest {
 
     @Test
     void aFeatureFollowsItsStageUnlessItIsNamed() {
-        assertThat(openGates("")).containsExactly("TxnModeWriteWithSharedBuffer", "FastLeaseKeepAlive");
+        assertThat(openGates(""))
+                .containsExactly("TxnModeWriteWithSharedBuffer", "FastLeaseKeepAlive", "NonBlockingDefrag");
+        assertThat(openGates("NonBlockingDefrag=false")).doesNotContain("NonBlockingDefrag");
         assertThat(openGates("AllBeta=false,InitialCorruptCheck=true")).containsExactly("InitialCorruptCheck");
         assertThat(openGates("AllAlpha=true,CompactHashCheck=false"))
                 .contains("InitialCorruptCheck", "LeaseCheckpoint", "AllAlpha")

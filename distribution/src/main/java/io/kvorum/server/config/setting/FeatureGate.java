@@ -7,10 +7,10 @@ import java.util.Optional;
 public enum FeatureGate {
     /** The health service says that it does not serve while the storage is defragmented. */
     STOP_GRPC_SERVICE_ON_DEFRAG(
-            "StopGRPCServiceOnDefrag", Stage.ALPHA, false, "a member goes on serving while it defragments"),
+            "StopGRPCServiceOnDefrag", Stage.ALPHA, false, "a member keeps serving during defragmentation"),
     /** A detail of etcd's storage. */
     TXN_MODE_WRITE_WITH_SHARED_BUFFER(
-            "TxnModeWriteWithSharedBuffer", Stage.BETA, true, "it concerns etcd's storage engine"),
+            "TxnModeWriteWithSharedBuffer", Stage.BETA, true, "it applies only to etcd's storage engine"),
     /** A member compares its hash with the others before it serves (R320). */
     INITIAL_CORRUPT_CHECK("InitialCorruptCheck", Stage.ALPHA, false, ""),
     /** Members compare what compactions have hashed (R320). */
@@ -22,10 +22,12 @@ public enum FeatureGate {
     /** Other members see the advertised address as the source of connections. */
     SET_MEMBER_LOCAL_ADDRESS("SetMemberLocalAddr", Stage.ALPHA, false, ""),
     /** Renewals do not wait for what is applied (R128). */
-    FAST_LEASE_KEEP_ALIVE("FastLeaseKeepAlive", Stage.BETA, true, "renewals never wait for what is applied"),
+    FAST_LEASE_KEEP_ALIVE("FastLeaseKeepAlive", Stage.BETA, true, "lease renewals never wait for the applied index"),
     /** Ends of leases are taken when other writes are refused (R59). */
     PRIORITY_REQUEST(
-            "PriorityRequest", Stage.ALPHA, false, "an end of a lease that is refused for load is proposed again"),
+            "PriorityRequest", Stage.ALPHA, false, "a lease revocation that is rejected under load is retried"),
+    /** From etcd 3.8; accepted so that configurations written for it work. */
+    NON_BLOCKING_DEFRAG("NonBlockingDefrag", Stage.BETA, true, "defragmentation never blocks requests"),
     /** All that are {@link Stage#ALPHA}. */
     ALL_ALPHA("AllAlpha", Stage.ALPHA, false, ""),
     /** All that are {@link Stage#BETA}. */
@@ -63,6 +65,11 @@ public enum FeatureGate {
     /** Why it changes nothing, as a half sentence; empty if it works. */
     public Optional<String> whyIgnored() {
         return Optional.of(whyIgnored).filter(why -> !why.isEmpty());
+    }
+
+    /** Whether the reference release of etcd has this gate, and therefore a metric for it. */
+    public boolean isInReference() {
+        return this != NON_BLOCKING_DEFRAG;
     }
 
     public Stage stage() {

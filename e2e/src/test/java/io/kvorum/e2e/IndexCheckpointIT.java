@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class IndexCheckpointIT {
     private static final String OFTEN = "--index-checkpoint-bytes=10000";
     private static final String LARGE = "x".repeat(10_000);
-    private static final String NOT_USED = "the checkpoint of the key index is not used";
+    private static final String NOT_USED = "ignoring the checkpoint of the key index";
     private static final long LEASE = 7;
     private static final int MANY = 40_000;
     private static final int BATCH = 100;
@@ -76,7 +76,7 @@ final class IndexCheckpointIT {
             Files.writeString(file(), "\r\n", StandardOpenOption.APPEND);
 
             expectAllWrites(server.start());
-            assertThat(server.log()).contains(NOT_USED, "its checksum is wrong");
+            assertThat(server.log()).contains(NOT_USED, "its checksum does not match");
             awaitCheckpoint(server);
         }
     }
@@ -87,7 +87,7 @@ final class IndexCheckpointIT {
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             Path obstacle = Files.createDirectories(file().resolveSibling("kvorum.index.draft/obstacle"));
             client.put("key", LARGE);
-            Await.until(server::log, () -> server.log().contains("no checkpoint of the key index was written"));
+            Await.until(server::log, () -> server.log().contains("failed to write a checkpoint of the key index"));
 
             client.kv()
                     .compact(CompactionRequest.newBuilder()

@@ -102,11 +102,11 @@ final class RestoreCommandTest {
     @Test
     void f210_aFileThatIsNoWholeSnapshotIsCalledWhatItIs() throws IOException {
         String half = file(Arrays.copyOf(snapshot, snapshot.length / 2));
-        assertRefused("the snapshot is cut off: it should have", List.of(half));
-        assertRefused("the snapshot is cut off: it should have", List.of(half, "--skip-hash-check"));
+        assertRefused("the snapshot is truncated: it should have", List.of(half));
+        assertRefused("the snapshot is truncated: it should have", List.of(half, "--skip-hash-check"));
         String letter = file("dear reader".getBytes(StandardCharsets.UTF_8));
-        assertRefused("this is no snapshot of etcd", List.of(letter));
-        assertRefused("this is no snapshot of etcd", List.of(letter, "--skip-hash-check"));
+        assertRefused("this is not an etcd snapshot", List.of(letter));
+        assertRefused("this is not an etcd snapshot", List.of(letter, "--skip-hash-check"));
         assertRefused("file is empty: the snapshot was not written", List.of(file(new byte[0])));
         assertRefused("there is no file " + directory.resolve("none"), List.of(directory.resolve("none") + ""));
         assertRefused(directory + " is a directory. A snapshot is the file", List.of(directory.toString()));
@@ -126,7 +126,7 @@ final class RestoreCommandTest {
     void aSwitchMayHaveAValue() throws IOException {
         String file = file(image());
 
-        assertRefused("no snapshot", List.of(file(new byte[512]), "--skip-hash-check=true"));
+        assertRefused("not an etcd snapshot", List.of(file(new byte[512]), "--skip-hash-check=true"));
         file(image());
         assertRefused("has no checksum", List.of(file, "--skip-hash-check=false"));
         assertRefused("must be used together", List.of(file, "--mark-compacted=true"));

@@ -52,7 +52,7 @@ final class CallGate {
 
     private static Need same(Need one, Need other) {
         if (one != other) {
-            throw new IllegalStateException("two RPCs have the same request, and need " + one + " and " + other);
+            throw new IllegalStateException("two RPCs share a request type but require " + one + " and " + other);
         }
         return one;
     }
@@ -176,7 +176,7 @@ final class CallGate {
     static <A> Reply<A> refusing(Sink<?> sink) {
         return Reply.of(
                 nothing -> {
-                    throw new IllegalStateException("a check has no answer");
+                    throw new IllegalStateException("a stream check must not produce a response");
                 },
                 sink::fail);
     }

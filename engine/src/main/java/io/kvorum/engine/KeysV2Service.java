@@ -124,7 +124,7 @@ final class KeysV2Service implements KeysV2 {
         if (cost > 0 && keys.bytes() + cost > treeBytesMax) {
             throw KvorumException.withText(
                     StatusCode.RESOURCE_EXHAUSTED,
-                    "the keys of the v2 API take all memory that they may have: " + treeBytesMax + " bytes",
+                    "the v2 API's keys have reached their memory limit of " + treeBytesMax + " bytes; delete some keys",
                     Retry.NEVER);
         }
     }

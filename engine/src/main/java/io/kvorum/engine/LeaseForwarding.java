@@ -63,6 +63,6 @@ record LeaseForwarding(LeaseAuthority here, LeaderCalls calls) implements LeaseA
     }
 
     private static IllegalStateException unreadable(InvalidProtocolBufferException malformed) {
-        return new IllegalStateException("the leader's answer about a lease does not parse", malformed);
+        return new IllegalStateException("cannot parse the leader's response to a lease request", malformed);
     }
 }

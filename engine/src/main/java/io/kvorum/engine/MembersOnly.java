@@ -25,7 +25,8 @@ record MembersOnly(PeerReceiver receiver, ClusterState cluster) implements PeerR
     public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
         return from.filter(this::isMember).isPresent()
                 ? receiver.onCall(from, request)
-                : CompletableFuture.failedFuture(new IllegalArgumentException("this is for members only"));
+                : CompletableFuture.failedFuture(
+                        new IllegalArgumentException("only cluster members may send this request"));
     }
 
     @Override

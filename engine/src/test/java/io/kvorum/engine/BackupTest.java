@@ -131,7 +131,7 @@ class BackupTest {
 
         assertThatThrownBy(() -> new RestoredState(image, Membership.EMPTY, Long.MAX_VALUE, "3.7.0"))
                 .isInstanceOf(InvalidStateException.class)
-                .hasMessage("revision 2 cannot be raised by 9223372036854775807");
+                .hasMessage("revision 2 cannot be increased by 9223372036854775807");
     }
 
     @Test

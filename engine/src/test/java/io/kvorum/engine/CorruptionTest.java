@@ -151,7 +151,7 @@ class CorruptionTest {
         @Override
         public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
             if (request.length() != Long.BYTES) {
-                return CompletableFuture.failedFuture(new IllegalArgumentException("no question about a hash"));
+                return CompletableFuture.failedFuture(new IllegalArgumentException("malformed hash request"));
             }
             MvccStore keys = ReplicatedState.open(storage).keys();
             KeyHash hash = keys.hash(request.toByteBuffer().getLong());

@@ -138,8 +138,8 @@ class RepeatedRequestsTest {
         compact(5);
 
         assertThatThrownBy(() -> put(2, showing, "a"))
-                .hasMessage(
-                        "the request was carried out before, and what it showed of revision 2 has been compacted since");
+                .hasMessage("the request was already executed, and revision 2, which its response was read from,"
+                        + " has since been compacted");
         assertThat(put(2, put("k", "2"), "b").getHeader().getRevision()).isEqualTo(4);
         assertThat(value("k")).isEqualTo("3");
     }
@@ -159,8 +159,8 @@ class RepeatedRequestsTest {
         compact(3);
 
         assertThatThrownBy(() -> txn(2, readingBetween, "a"))
-                .hasMessage(
-                        "the request was carried out before, and what it showed of revision 3 has been compacted since");
+                .hasMessage("the request was already executed, and revision 3, which its response was read from,"
+                        + " has since been compacted");
 
         Message first = txn(1, readingLast, "b");
         compact(4);
@@ -249,8 +249,8 @@ class RepeatedRequestsTest {
         compact(3);
 
         assertThatThrownBy(() -> txn(2, request, "a"))
-                .hasMessage(
-                        "the request was carried out before, and what it showed of revision 2 has been compacted since");
+                .hasMessage("the request was already executed, and revision 2, which its response was read from,"
+                        + " has since been compacted");
     }
 
     private void compact(long revision) {

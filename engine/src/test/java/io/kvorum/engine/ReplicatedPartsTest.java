@@ -67,7 +67,7 @@ class ReplicatedPartsTest {
         upgrade(world, 1);
         upgrade(world, 2);
         assertThatThrownBy(() -> add(world, 1, 1))
-                .hasMessageContaining("CounterAdd needs all members to run release 3.8 or later");
+                .hasMessageContaining("CounterAdd requires all members to run release 3.8 or later");
         upgrade(world, 3);
 
         assertThat(add(world, 1, 5)).isEqualTo(5);
@@ -98,7 +98,7 @@ class ReplicatedPartsTest {
         world.begin(call, Int64Value.of(1), EngineWorld.CALLER);
         world.run(Duration.ofSeconds(1));
         assertThat(world.node(1).runtime().halted().cause())
-                .hasMessageContaining("a row of kind counter was written before all members run release 3.8");
+                .hasMessageContaining("a row of kind counter was written before all members were running release 3.8");
     }
 
     /** Starts a member again as release 3.8, with what it has stored. */
@@ -119,7 +119,7 @@ class ReplicatedPartsTest {
             assertThatThrownBy(() -> goBack(world, one))
                     .as("member %s, of which the last one has it by a snapshot", one)
                     .isInstanceOf(NewerDataException.class)
-                    .hasMessage("the storage holds rows of data version " + (EngineRows.DATA_VERSION + 1)
+                    .hasMessage("the storage contains rows of data version " + (EngineRows.DATA_VERSION + 1)
                             + ", which this release does not know");
         }
     }

@@ -53,7 +53,7 @@ final class MemoryPeerChannel implements PeerChannel {
                 ? transport.find(known.id())
                 : transport.find(((PeerTarget.Address) to).url());
         if (target == null || !target.lane().offer(() -> handle(target, request, answer))) {
-            answer.completeExceptionally(new PeerCallException(Outcome.UNREACHABLE, "nobody there: " + to));
+            answer.completeExceptionally(new PeerCallException(Outcome.UNREACHABLE, "no member is listening at " + to));
             return answer;
         }
         Cancellable deadline = transport
@@ -62,7 +62,7 @@ final class MemoryPeerChannel implements PeerChannel {
                         transport.lane(),
                         timeout,
                         () -> answer.completeExceptionally(
-                                new PeerCallException(Outcome.UNKNOWN, "no answer in time from " + to)));
+                                new PeerCallException(Outcome.UNKNOWN, "timed out waiting for a response from " + to)));
         answer.whenComplete((bytes, failure) -> deadline.cancel());
         return answer;
     }
@@ -72,7 +72,7 @@ final class MemoryPeerChannel implements PeerChannel {
         boolean open = transport.stranger() && OpenChannel.isOpen(name);
         if (!member && !open) {
             answer.completeExceptionally(
-                    new PeerCallException(Outcome.REFUSED, "channel " + name + " is for members only"));
+                    new PeerCallException(Outcome.REFUSED, "channel " + name + " accepts only cluster members"));
             return;
         }
         Optional<MemberId> from = member ? Optional.of(transport.memberId()) : Optional.empty();

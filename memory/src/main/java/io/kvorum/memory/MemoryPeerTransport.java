@@ -62,7 +62,7 @@ final class MemoryPeerTransport implements PeerTransport {
         for (String url : context.listenUrls()) {
             if (listeners.putIfAbsent(url, this) != null) {
                 close();
-                throw new ComponentException("another member of this process listens at " + url);
+                throw new ComponentException("another member in this process already listens on " + url);
             }
         }
     }
@@ -95,7 +95,7 @@ final class MemoryPeerTransport implements PeerTransport {
                         .onSnapshot(memberId(), head)
                         .whenComplete((sink, refusal) -> receiver.take(sink, refusal, source, done)));
         if (!offered) {
-            done.completeExceptionally(new PeerCallException(Outcome.UNREACHABLE, "member " + to + " is not there"));
+            done.completeExceptionally(new PeerCallException(Outcome.UNREACHABLE, "member " + to + " is unreachable"));
         }
         return done;
     }

@@ -86,7 +86,7 @@ final class MemoryStorage implements StorageBackend {
 
     private VersionedRows open() {
         if (closed) {
-            throw new StorageException("the storage in memory is closed", null);
+            throw new StorageException("the in-memory storage is closed", null);
         }
         return rows;
     }

@@ -22,7 +22,7 @@ final class MemoryWal implements WriteAheadLog {
 
     MemoryWal(MemoryWalRecords records) {
         if (!records.owner.compareAndSet(null, this)) {
-            throw new ComponentException("the log in memory is open already");
+            throw new ComponentException("the in-memory log is already open");
         }
         this.records = records;
         this.durableLsn = records.appendedLsn();
@@ -38,7 +38,7 @@ final class MemoryWal implements WriteAheadLog {
         }
         if (length > records.recordBytesMax()) {
             throw new IllegalArgumentException(
-                    "record of " + length + " bytes; at most " + records.recordBytesMax() + " are taken");
+                    "a record of " + length + " bytes exceeds the limit of " + records.recordBytesMax());
         }
         byte[] copy = new byte[(int) length];
         int position = 0;
@@ -48,7 +48,7 @@ final class MemoryWal implements WriteAheadLog {
         }
         long lsn = records.append(type, copy);
         if (lsn == 0) {
-            throw new WalFullException("no room for a record of " + length + " bytes");
+            throw new WalFullException("no space for a record of " + length + " bytes");
         }
         return lsn;
     }
@@ -64,7 +64,7 @@ final class MemoryWal implements WriteAheadLog {
     public int read(long fromLsn, int maxRecords, long maxBytes, RecordVisitor visitor) {
         requireOpen();
         if (fromLsn < records.firstLsn()) {
-            throw new IllegalArgumentException("LSN " + fromLsn + " is below the first one, " + records.firstLsn());
+            throw new IllegalArgumentException("LSN " + fromLsn + " is below the first LSN, " + records.firstLsn());
         }
         int count = 0;
         long bytes = 0;
@@ -129,13 +129,13 @@ final class MemoryWal implements WriteAheadLog {
             writer = current;
         } else if (writer != current) {
             throw new IllegalStateException(
-                    "thread " + current.getName() + " appends to the log of thread " + writer.getName());
+                    "thread " + current.getName() + " appended to a log that thread " + writer.getName() + " writes");
         }
     }
 
     private void requireOpen() {
         if (closed) {
-            throw new WalFailedException("the log in memory is closed", null);
+            throw new WalFailedException("the in-memory log is closed", null);
         }
     }
 }

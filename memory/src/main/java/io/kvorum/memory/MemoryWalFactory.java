@@ -17,7 +17,7 @@ final class MemoryWalFactory implements WalFactory {
             512L << 20,
             1L << 20,
             1L << 40,
-            "Bytes of all records that are kept, from 1 MiB up; a quarter of it is the largest record.");
+            "Maximum total size of the records kept, at least 1 MiB; a record can be at most a quarter of it.");
 
     @Override
     public String name() {
@@ -38,8 +38,8 @@ final class MemoryWalFactory implements WalFactory {
     public WalOpener create(Config config, WalContext context) {
         MemoryWalRecords records = new MemoryWalRecords(config.get(BYTES_MAX));
         if (records.recordBytesMax() < context.recordBytesRequired()) {
-            throw new ComponentException("records of " + context.recordBytesRequired()
-                    + " bytes are needed; give the log in memory at least four times as much in " + BYTES_MAX);
+            throw new ComponentException("the in-memory log must accept records of " + context.recordBytesRequired()
+                    + " bytes; set " + BYTES_MAX + " to at least four times that");
         }
         return replay -> {
             MemoryWal log = new MemoryWal(records);

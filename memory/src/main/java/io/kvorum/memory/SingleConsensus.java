@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  */
 final class SingleConsensus implements Consensus {
     private static final int WAITING_MAX = 10_000;
-    private static final ProposalFailure STOPPING = new ProposalFailure.Dropped("the member stops");
+    private static final ProposalFailure STOPPING = new ProposalFailure.Dropped("the member is stopping");
     private static final int BATCH_MAX = 1_000;
     private static final int DURABLE_EVERY = 10_000;
 
@@ -78,7 +78,7 @@ final class SingleConsensus implements Consensus {
                 && update.member().equals(context.memberId())) {
             enqueue(new Proposal(changeContext, change, onFailure), 2 * WAITING_MAX);
         } else {
-            onFailure.accept(new ProposalFailure.Dropped("consensus 'single' is for one member"));
+            onFailure.accept(new ProposalFailure.Dropped("consensus 'single' supports only one member"));
         }
     }
 
@@ -168,8 +168,8 @@ final class SingleConsensus implements Consensus {
     public CompletionStage<Void> transferLeadership(MemberId to) {
         return to.equals(context.memberId())
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(
-                        new ConsensusException(new ProposalFailure.Dropped("nobody else is there to lead")));
+                : CompletableFuture.failedFuture(new ConsensusException(
+                        new ProposalFailure.Dropped("there is no other member to transfer leadership to")));
     }
 
     @Override

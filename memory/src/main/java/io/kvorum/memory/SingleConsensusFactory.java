@@ -30,12 +30,12 @@ final class SingleConsensusFactory implements ConsensusFactory {
 
     private static Membership membership(ConsensusContext context) {
         if (context.bootstrap() instanceof Bootstrap.Join) {
-            throw new ComponentException("consensus 'single' is for one member; it cannot join a cluster");
+            throw new ComponentException("consensus 'single' supports only one member; it cannot join a cluster");
         }
         if (context.bootstrap() instanceof Bootstrap.New first) {
             if (!first.membership().voters().equals(List.of(context.memberId()))
                     || first.membership().members().size() != 1) {
-                throw new ComponentException("consensus 'single' is for one member; the cluster begins with "
+                throw new ComponentException("consensus 'single' supports only one member, but the initial cluster has "
                         + first.membership().members().size());
             }
             return first.membership();

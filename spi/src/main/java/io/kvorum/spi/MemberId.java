@@ -8,7 +8,7 @@ package io.kvorum.spi;
 public record MemberId(long value) implements Comparable<MemberId> {
     public MemberId {
         if (value == 0) {
-            throw new IllegalArgumentException("member id 0 stands for nobody");
+            throw new IllegalArgumentException("member ID 0 is reserved and means no member");
         }
     }
 

@@ -64,10 +64,10 @@ final class Execution {
         } catch (KvorumException refused) {
             return new Outcome.Refused<>(refused);
         } catch (InvalidProtocolBufferException malformed) {
-            LOGGER.warn("a request in the log does not parse ({}) and has no effect", handler.operation(), malformed);
+            LOGGER.warn("cannot parse a request in the log ({}); it has no effect", handler.operation(), malformed);
             // Nobody waits for it: what a member encodes does parse.
             return new Outcome.Refused<>(
-                    KvorumException.withText(StatusCode.INVALID_ARGUMENT, "the request does not parse", Retry.NEVER));
+                    KvorumException.withText(StatusCode.INVALID_ARGUMENT, "cannot parse the request", Retry.NEVER));
         }
     }
 

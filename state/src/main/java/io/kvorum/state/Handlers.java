@@ -17,7 +17,7 @@ final class Handlers {
                 int code = handler.operation().code();
                 if (byCode[code] != null) {
                     throw new IllegalArgumentException(
-                            handler.operation() + " and " + byCode[code].operation() + " have the code " + code);
+                            handler.operation() + " and " + byCode[code].operation() + " have the same code " + code);
                 }
                 byCode[code] = handler;
             }

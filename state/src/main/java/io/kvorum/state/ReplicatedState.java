@@ -189,7 +189,7 @@ public final class ReplicatedState {
     private long execute(CommittedEntry.Command entry, EntryObserver observer) {
         Command command = Command.decode(entry.payload());
         if (command == null) {
-            LOGGER.warn("entry {} of the log is no command and has no effect", entry.index());
+            LOGGER.warn("log entry {} is not a valid command and has no effect", entry.index());
             return 0;
         }
         turn.askedAt(command.wallMilliseconds());

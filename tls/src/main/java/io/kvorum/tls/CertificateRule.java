@@ -81,6 +81,6 @@ public sealed interface CertificateRule {
 
     private static CertificateException notAllowed() {
         return new CertificateException(
-                "client certificate authentication failed: it is none of those that are allowed");
+                "client certificate authentication failed: the certificate has none of the allowed names");
     }
 }

@@ -70,7 +70,7 @@ final class CredentialsReader {
 
     private Optional<X509ExtendedKeyManager> own(KeyPairFiles files) {
         if (exchanged(files)) {
-            problems.add(files.certificate() + " is the key, and " + files.key() + " the certificate: exchange them");
+            problems.add(files.certificate() + " contains the key and " + files.key() + " the certificate: swap them");
             return Optional.empty();
         }
         Optional<List<X509Certificate>> chain =
@@ -84,9 +84,9 @@ final class CredentialsReader {
             boolean later = chain.get().stream().anyMatch(other -> belongTogether(key.get(), other));
             problems.add(
                     later
-                            ? files.certificate() + " has the certificate of the key behind that of "
-                                    + first.getSubjectX500Principal() + ": it must be the first one"
-                            : files.key() + " is not the key of the certificate in " + files.certificate());
+                            ? files.certificate() + " has the certificate that matches the key after that of "
+                                    + first.getSubjectX500Principal() + ": move it to the top of the file"
+                            : files.key() + " does not match the certificate in " + files.certificate());
             return Optional.empty();
         }
         warnOfDates(files.certificate(), first);
@@ -105,11 +105,12 @@ final class CredentialsReader {
     private void warnOfDates(NamedFile file, X509Certificate certificate) {
         Date now = new Date();
         if (certificate.getNotAfter().before(now)) {
-            warnings.add("the certificate in " + file + " has expired on "
-                    + certificate.getNotAfter().toInstant() + ": others will refuse it");
+            warnings.add("the certificate in " + file + " expired on "
+                    + certificate.getNotAfter().toInstant() + ": clients and peers will reject it");
         } else if (certificate.getNotBefore().after(now)) {
             warnings.add("the certificate in " + file + " is not valid before "
-                    + certificate.getNotBefore().toInstant() + ": others will refuse it until then");
+                    + certificate.getNotBefore().toInstant()
+                    + ": clients and peers will reject it until then");
         }
     }
 
@@ -148,7 +149,7 @@ final class CredentialsReader {
             }
             return trustManager(store);
         } catch (GeneralSecurityException | IOException unusable) {
-            throw new WrongFileException(listed.file(), "has authorities that cannot be used", unusable);
+            throw new WrongFileException(listed.file(), "contains CA certificates that cannot be used", unusable);
         }
     }
 
@@ -163,8 +164,8 @@ final class CredentialsReader {
                 }
             }
         } catch (GeneralSecurityException failure) {
-            throw new IllegalStateException("this Java installation cannot check certificates", failure);
+            throw new IllegalStateException("this Java installation cannot verify certificates", failure);
         }
-        throw new IllegalStateException("this Java installation cannot check certificates");
+        throw new IllegalStateException("this Java installation cannot verify certificates");
     }
 }

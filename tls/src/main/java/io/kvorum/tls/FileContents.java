@@ -46,14 +46,14 @@ final class FileContents {
         bytes.put(file, NOTHING);
         try {
             if (Files.size(file.path()) > BYTES_MAX) {
-                unreadable.put(file, "is too long for a file of certificates");
+                unreadable.put(file, "is too large for a certificate file");
             } else {
                 bytes.put(file, Files.readAllBytes(file.path()));
             }
         } catch (NoSuchFileException missing) {
             unreadable.put(file, "does not exist");
         } catch (AccessDeniedException denied) {
-            unreadable.put(file, "may not be read by this user");
+            unreadable.put(file, "is not readable by this user");
         } catch (IOException failure) {
             unreadable.put(file, "cannot be read: " + failure.getMessage());
         }

@@ -86,7 +86,7 @@ public final class FileIdentity implements TlsIdentity {
             refused = now;
             LOG.atWarn()
                     .addKeyValue("error", String.join("; ", reader.problems()))
-                    .log("TLS files have changed, but cannot be used; new connections go on with the old ones");
+                    .log("TLS files have changed but are invalid; new connections keep using the previous ones");
         }
     }
 }

@@ -42,7 +42,7 @@ record PemFile(NamedFile name, byte[] content) {
     private PrivateKey key(Block block) throws WrongFileException {
         if (block.isEncrypted()) {
             throw new WrongFileException(
-                    name, "is encrypted, and nobody is there to give the password: write it without one");
+                    name, "is encrypted, and encrypted keys are not supported: save it without a password");
         }
         return read(block, "key", bytes -> KeyForms.privateKey(bytes.readAllBytes()));
     }
@@ -82,7 +82,7 @@ record PemFile(NamedFile name, byte[] content) {
             }
             return lists;
         } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
-            throw new WrongFileException(name, "is no certificate revocation list", unreadable);
+            throw new WrongFileException(name, "is not a certificate revocation list", unreadable);
         }
     }
 
@@ -109,14 +109,15 @@ record PemFile(NamedFile name, byte[] content) {
         if (BinaryForm.isOne(content)) {
             throw new WrongFileException(
                     name,
-                    "is in binary form, and PEM form is needed; this writes it: "
+                    "is in a binary format, but PEM is required; convert it with: "
                             + BinaryForm.conversion(content, name.path()));
         }
         String instead = all.stream()
                 .map(Block::label)
                 .distinct()
-                .collect(Collectors.joining(", ", all.isEmpty() ? "" : ", but ", ""));
-        throw new WrongFileException(name, "has no " + kind + " in PEM form (-----BEGIN " + label + "-----)" + instead);
+                .collect(Collectors.joining(", ", all.isEmpty() ? "" : ", only ", ""));
+        throw new WrongFileException(
+                name, "contains no " + kind + " in PEM format (-----BEGIN " + label + "-----)" + instead);
     }
 
     private List<Block> blocks() throws WrongFileException {
@@ -143,14 +144,14 @@ record PemFile(NamedFile name, byte[] content) {
             bytes = new ByteArrayInputStream(block.content());
             read = reading.of(bytes);
         } catch (IllegalArgumentException | GeneralSecurityException unreadable) {
-            throw new WrongFileException(name, "has a " + kind + " that cannot be read", unreadable);
+            throw new WrongFileException(name, "contains a " + kind + " that cannot be parsed", unreadable);
         }
         if (bytes.available() > 0) {
             // OpenSSL can note there for what it trusts a certificate, which nobody else understands, etcd neither.
             throw new WrongFileException(
                     name,
-                    "has a " + kind + " with something behind it (" + block.label()
-                            + "); for a certificate this leaves it out:" + " openssl x509 -in " + name.path() + " -out "
+                    "contains a " + kind + " with trailing data (" + block.label()
+                            + "); for a certificate, remove it with: openssl x509 -in " + name.path() + " -out "
                             + name.path() + ".pem");
         }
         return read;

@@ -56,9 +56,9 @@ final class RefusedCertificate extends CertificateException {
         Instant now = Instant.now();
         for (int i = 0; i < chain.length; i++) {
             X509Certificate certificate = chain[i];
-            String which = i == 0 ? "it " : "its authority " + name(certificate.getSubjectX500Principal()) + " ";
+            String which = i == 0 ? "it " : "its CA certificate " + name(certificate.getSubjectX500Principal()) + " ";
             if (certificate.getNotAfter().toInstant().isBefore(now)) {
-                return which + "has expired on " + certificate.getNotAfter().toInstant();
+                return which + "expired on " + certificate.getNotAfter().toInstant();
             }
             if (certificate.getNotBefore().toInstant().isAfter(now)) {
                 return which + "is not valid before "

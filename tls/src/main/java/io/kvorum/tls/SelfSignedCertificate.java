@@ -84,11 +84,11 @@ public final class SelfSignedCertificate {
                 LOG.atInfo()
                         .addKeyValue("path", certificate)
                         .addKeyValue("hosts", hosts)
-                        .log("made a certificate, which others cannot verify");
+                        .log("generated a self-signed certificate, which clients and peers cannot verify");
             }
         } catch (IOException | GeneralSecurityException | OperatorCreationException failure) {
             throw new ComponentException(
-                    "--" + setting + ": cannot make a certificate in " + directory + ": " + failure, failure);
+                    "--" + setting + ": cannot generate a certificate in " + directory + ": " + failure, failure);
         }
         return new KeyPairFiles(new NamedFile("--" + setting, certificate), new NamedFile("--" + setting, key));
     }

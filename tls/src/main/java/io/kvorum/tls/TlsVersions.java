@@ -92,7 +92,8 @@ public record TlsVersions(List<String> protocols, List<String> cipherSuites) {
             // Go has the two suites of ChaCha20 under a shorter name, too.
             String name = given.endsWith("_CHACHA20_POLY1305") ? given + "_SHA256" : given;
             if (BROKEN.contains(name)) {
-                throw new IllegalArgumentException("TLS cipher suite \"" + given + "\" is broken: leave it out");
+                throw new IllegalArgumentException(
+                        "TLS cipher suite \"" + given + "\" is insecure: remove it from --cipher-suites");
             }
             if (OF_TLS12.contains(name)) {
                 suites.add(name);
@@ -102,7 +103,7 @@ public record TlsVersions(List<String> protocols, List<String> cipherSuites) {
             }
         }
         if (!some && !withTls13) {
-            throw new IllegalArgumentException("none of the cipher suites " + names + " belongs to TLS1.2");
+            throw new IllegalArgumentException("none of the cipher suites " + names + " is a TLS1.2 suite");
         }
         return suites;
     }

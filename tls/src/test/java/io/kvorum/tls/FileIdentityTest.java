@@ -144,8 +144,9 @@ class FileIdentityTest {
         assertThat(FileIdentity.problems(settings()))
                 .containsExactlyInAnyOrder(
                         certificate + " does not exist",
-                        authorities + " has no certificate in PEM form (-----BEGIN CERTIFICATE-----)",
-                        revocations + " has no certificate revocation list in PEM form (-----BEGIN X509 CRL-----)");
+                        authorities + " contains no certificate in PEM format (-----BEGIN CERTIFICATE-----)",
+                        revocations
+                                + " contains no certificate revocation list in PEM format (-----BEGIN X509 CRL-----)");
         assertThatThrownBy(() -> FileIdentity.read(settings()))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContaining(certificate + " does not exist; ");
@@ -155,7 +156,7 @@ class FileIdentityTest {
     void aKeyOfAnotherCertificateIsRefused() {
         AUTHORITY.issue("other").writeKey(key.path());
         assertThat(FileIdentity.problems(settings()))
-                .containsExactly(key + " is not the key of the certificate in " + certificate);
+                .containsExactly(key + " does not match the certificate in " + certificate);
     }
 
     @Test
@@ -164,7 +165,7 @@ class FileIdentityTest {
         Files.writeString(certificate.path(), Files.readString(key.path()));
         Files.writeString(key.path(), first);
         assertThat(FileIdentity.problems(settings()))
-                .containsExactly(certificate + " is the key, and " + key + " the certificate: exchange them");
+                .containsExactly(certificate + " contains the key and " + key + " the certificate: swap them");
     }
 
     @Test
@@ -173,7 +174,8 @@ class FileIdentityTest {
         Files.writeString(certificate.path(), Files.readString(authorities.path()) + own);
         assertThat(FileIdentity.problems(settings()))
                 .containsExactly(certificate
-                        + " has the certificate of the key behind that of CN=authority: it must be the first one");
+                        + " has the certificate that matches the key after that of CN=authority:"
+                        + " move it to the top of the file");
 
         Files.writeString(certificate.path(), own + Files.readString(authorities.path()));
         assertThat(FileIdentity.problems(settings())).isEmpty();
@@ -182,7 +184,7 @@ class FileIdentityTest {
     @Test
     void aCertificateOutsideOfItsTimeGivesAWarning() {
         show(AUTHORITY.issueExpired("server", "localhost"));
-        assertThat(warnings()).singleElement().asString().contains(" has expired on ");
+        assertThat(warnings()).singleElement().asString().contains(" expired on ");
         show(AUTHORITY.issueEarly("server", "localhost"));
         assertThat(warnings()).singleElement().asString().contains(" is not valid before ");
         show(AUTHORITY.issue("server", "localhost"));
@@ -216,7 +218,8 @@ class FileIdentityTest {
                 new AlgorithmIdentifier(PKCSObjectIdentifiers.id_PBES2), new byte[] {1, 2, 3});
         Files.writeString(key.path(), pem(new PemObject("ENCRYPTED PRIVATE KEY", encrypted.getEncoded())));
         assertThat(FileIdentity.problems(settings()))
-                .containsExactly(key + " is encrypted, and nobody is there to give the password: write it without one");
+                .containsExactly(
+                        key + " is encrypted, and encrypted keys are not supported: save it without a password");
     }
 
     private static String pem(Object content) throws IOException {

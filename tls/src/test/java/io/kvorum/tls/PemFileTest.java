@@ -85,10 +85,10 @@ class PemFileTest {
     void whatIsThereInsteadIsNamed() throws Exception {
         assertThatThrownBy(() -> file(key()).certificates())
                 .hasMessage(
-                        "--some-file=x has no certificate in PEM form (-----BEGIN CERTIFICATE-----), but PRIVATE KEY");
+                        "--some-file=x contains no certificate in PEM format (-----BEGIN CERTIFICATE-----), only PRIVATE KEY");
         assertThatThrownBy(() -> file("").certificates()).hasMessage("--some-file=x is empty");
         assertThatThrownBy(() -> file(ISSUED.certificate().getEncoded()).certificates())
-                .hasMessage("--some-file=x is in binary form, and PEM form is needed; this writes it:"
+                .hasMessage("--some-file=x is in a binary format, but PEM is required; convert it with:"
                         + " openssl x509 -inform DER -in x -out x.pem");
         assertThatThrownBy(() -> file(ISSUED.key().getEncoded()).key())
                 .hasMessageEndingWith("openssl pkey -inform DER -in x -out x.pem");
@@ -109,14 +109,15 @@ class PemFileTest {
                 .hasMessageStartingWith("--some-file=x is damaged: the last line is missing");
         assertThat(file(whole + "-----BEGIN ").certificates()).hasSize(1);
         assertThatThrownBy(() -> file(whole + whole.replace("MII", "M!I")).certificates())
-                .hasMessageStartingWith("--some-file=x has a certificate that cannot be read: ");
+                .hasMessageStartingWith("--some-file=x contains a certificate that cannot be parsed: ");
     }
 
     /** A file may be as long as 16 MB, and is read while others wait. */
     @Test
     void manyBeginningsTakeNoLongerThanTheirLength() {
         String text = "-----BEGIN X-----\n".repeat(800_000);
-        assertThatThrownBy(() -> file(text).certificates()).hasMessageContaining("has no certificate in PEM form");
+        assertThatThrownBy(() -> file(text).certificates())
+                .hasMessageContaining("contains no certificate in PEM format");
     }
 
     /** Of OpenSSL's own form etcd takes what others have, too. */
@@ -128,7 +129,7 @@ class PemFileTest {
                 .reduce(PemFileTest::joined)
                 .orElseThrow();
         assertThatThrownBy(() -> file(block("TRUSTED CERTIFICATE", noted)).certificates())
-                .hasMessageContaining("with something behind it (TRUSTED CERTIFICATE)");
+                .hasMessageContaining("with trailing data (TRUSTED CERTIFICATE)");
     }
 
     private static byte[] joined(byte[] first, byte[] second) {
@@ -161,6 +162,6 @@ class PemFileTest {
                 .as("as in etcd, if there is no list of its authority")
                 .isTrue();
         assertThatThrownBy(() -> file(joined(first, new byte[] {0x30, 5, 1})).revocationLists())
-                .hasMessageStartingWith("--some-file=x is no certificate revocation list: ");
+                .hasMessageStartingWith("--some-file=x is not a certificate revocation list: ");
     }
 }

@@ -37,7 +37,7 @@ class TlsVersionsTest {
                 "TLS1.3|''|TLS_RSA_WITH_AES_128_CBC_SHA|cipher suites cannot be configured when only TLS1.3 is enabled",
                 "TLS1.2|''|NONE|unexpected TLS cipher suite \"NONE\"",
                 "TLS1.1|''|''|unexpected TLS version \"TLS1.1\" (must be one of: TLS1.2, TLS1.3)",
-                "TLS1.2|''|TLS_RSA_WITH_RC4_128_SHA|TLS cipher suite \"TLS_RSA_WITH_RC4_128_SHA\" is broken: leave it out",
+                "TLS1.2|''|TLS_RSA_WITH_RC4_128_SHA|TLS cipher suite \"TLS_RSA_WITH_RC4_128_SHA\" is insecure: remove it from --cipher-suites",
             })
     void c28_whatDoesNotFitTogetherIsRefusedInEtcdsWords(String min, String max, String suite, String message) {
         List<String> suites = suite.isEmpty() ? List.of() : List.of(suite);

@@ -159,9 +159,9 @@ final class CommandsOnFilesTest {
         Files.write(directory.resolve("damaged.db"), damaged);
         assertThat(run("kvorumutl", "snapshot", "status", "short.db").error())
                 .isEqualTo(
-                        "Error: the snapshot is cut off: it should have 13 pages of 4096 bytes, and has 26640 bytes\n");
+                        "Error: the snapshot is truncated: it should have 13 pages of 4096 bytes, but has 26640 bytes\n");
         assertThat(run("kvorumutl", "inspect", "letter.db").error())
-                .isEqualTo("Error: this is no snapshot of etcd: it has no valid first page\n");
+                .isEqualTo("Error: this is not an etcd snapshot: it has no valid meta page\n");
         for (String command : List.of("snapshot status", "hashkv", "inspect")) {
             Result result = run("kvorumutl", (command + " damaged.db").split(" "));
             assertThat(result.status()).isEqualTo(1);

@@ -116,7 +116,7 @@ public final class Proposals implements Component {
             // A member that does not know the operation would have to stop.
             reply.fail(KvorumException.withText(
                     StatusCode.FAILED_PRECONDITION,
-                    operation + " needs all members to run release " + operation.since() + " or later",
+                    operation + " requires all members to run release " + operation.since() + " or later",
                     Retry.NEVER));
             return;
         }

@@ -259,7 +259,7 @@ public final class Applier implements ReplicatedStateMachine {
         try {
             loaded.install();
         } catch (RuntimeException failure) {
-            runtime.halt("a snapshot of another member could not be installed", failure);
+            runtime.halt("failed to install a snapshot received from another member", failure);
             throw failure;
         }
         space.measure();

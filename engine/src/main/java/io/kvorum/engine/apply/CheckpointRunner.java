@@ -50,7 +50,7 @@ final class CheckpointRunner implements Component {
         this.durations = runtime.metrics()
                 .histogram(
                         "kvorum_index_checkpoint_duration_seconds",
-                        "How long it took to write a checkpoint of the key index.",
+                        "Time taken to write a checkpoint of the key index.",
                         Metrics.doublingBuckets(0.01, 14));
     }
 
@@ -116,7 +116,7 @@ final class CheckpointRunner implements Component {
         } catch (IOException failure) {
             LOG.atWarn()
                     .addKeyValue("error", failure.toString())
-                    .log("no checkpoint of the key index was written: the next start takes longer");
+                    .log("failed to write a checkpoint of the key index; the next startup will take longer");
             return false;
         }
     }

@@ -53,7 +53,7 @@ final class Durability {
         long begun = runtime.clock().nanoseconds();
         backend.flush().whenComplete((nothing, failure) -> {
             if (failure != null) {
-                runtime.halt("the storage could not make the state durable up to entry " + index, failure);
+                runtime.halt("the storage failed to flush the state up to entry " + index, failure);
                 done.completeExceptionally(failure);
                 return;
             }

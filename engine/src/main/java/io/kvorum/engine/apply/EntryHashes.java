@@ -92,7 +92,9 @@ public final class EntryHashes implements Component {
                 due.add(wanted.hash);
             } else if (wanted.index < applied) {
                 wanted.hash.completeExceptionally(KvorumException.withText(
-                        StatusCode.OUT_OF_RANGE, "entries behind " + wanted.index + " are applied", Retry.SAFE));
+                        StatusCode.OUT_OF_RANGE,
+                        "this member has already applied entries after " + wanted.index,
+                        Retry.SAFE));
             }
             if (wanted.index <= applied) {
                 each.remove();

@@ -89,7 +89,7 @@ final class BackupStream {
             end();
             // A storage keeps old rows for readers within a bound: a client that takes hours loses them.
             sink.fail(KvorumException.withText(
-                    StatusCode.UNAVAILABLE, "the snapshot took too long: " + lost.getMessage(), Retry.SAFE));
+                    StatusCode.UNAVAILABLE, "the snapshot transfer took too long: " + lost.getMessage(), Retry.SAFE));
         }
     }
 

@@ -130,7 +130,7 @@ public final class MembersProtocol {
             writing.writeTo(out);
             out.flush();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory refused bytes", impossible);
+            throw new UncheckedIOException("failed to write to an in-memory buffer", impossible);
         }
         return Bytes.wrap(bytes.toByteArray());
     }
@@ -142,11 +142,11 @@ public final class MembersProtocol {
             byte format = in.readRawByte();
             if (format != FORMAT_VERSION) {
                 throw new IllegalArgumentException(
-                        "an answer of format " + format + ", which this release does not know");
+                        "the response has format " + format + ", which this release does not support");
             }
             return reading.readFrom(in);
         } catch (IOException malformed) {
-            throw new IllegalArgumentException("an answer that cannot be read", malformed);
+            throw new IllegalArgumentException("cannot parse the response", malformed);
         }
     }
 

@@ -69,7 +69,7 @@ public final class VersionDecision implements Component {
         this.proposals = proposals;
         this.own = ReleaseVersion.parse(config.member().serverVersion())
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "no version: " + config.member().serverVersion()));
+                        "invalid server version: " + config.member().serverVersion()));
     }
 
     /** A member that is too old for its cluster stops. */

@@ -204,7 +204,7 @@ public final class CorruptionChecks {
                                 LOGGER.atError()
                                         .addKeyValue("hashes", hashes)
                                         .addKeyValue("deviating", describe(verdict))
-                                        .log("members have different rows after the same entry");
+                                        .log("members have different data at the same log index");
                             }
                             raise(verdict);
                         }),
@@ -250,7 +250,7 @@ public final class CorruptionChecks {
                     .addKeyValue("compact-revision", own.compactRevision())
                     .addKeyValue("hashes", hashes)
                     .addKeyValue("deviating", describe(verdict))
-                    .log("members have different hashes of the same revisions");
+                    .log("members have different hashes for the same revisions");
         }
         raise(verdict);
         return verdict;

@@ -57,7 +57,7 @@ public record HashAnswers(Hashing hashing, EntryHashes entries) implements PeerR
                     entries.after(request.slice(1, Long.BYTES).toByteBuffer().getLong()));
         }
         if (request.length() != Long.BYTES) {
-            return CompletableFuture.failedFuture(new IllegalArgumentException("no question about a hash"));
+            return CompletableFuture.failedFuture(new IllegalArgumentException("malformed hash request"));
         }
         CompletableFuture<Bytes> answer = new CompletableFuture<>();
         boolean accepted =

@@ -73,7 +73,7 @@ public final class LeaderCalls {
         runtime.metrics()
                 .gauge(
                         "kvorum_leader_calls_pending",
-                        "Questions to the leader that wait for their answer.",
+                        "Number of requests to the leader that are waiting for a response.",
                         waiting::get,
                         "channel",
                         channelName);

@@ -35,7 +35,7 @@ public final class LeaseAnswers implements PeerReceiver {
     @Override
     public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
         if (!LeaseCalls.isRequest(request)) {
-            return CompletableFuture.failedFuture(new IllegalArgumentException("no question about a lease"));
+            return CompletableFuture.failedFuture(new IllegalArgumentException("malformed lease request"));
         }
         CompletableFuture<Bytes> answer = new CompletableFuture<>();
         long lease = LeaseCalls.lease(request);

@@ -68,7 +68,9 @@ final class RenewalStream implements KeepAliveStream {
         }
         if (waiting.incrementAndGet() > WAITING_MAX) {
             failure = KvorumException.withText(
-                    StatusCode.RESOURCE_EXHAUSTED, "too many renewals without reading the answers", Retry.SAFE);
+                    StatusCode.RESOURCE_EXHAUSTED,
+                    "too many keepalive requests whose responses the client has not read",
+                    Retry.SAFE);
         } else {
             requests.add(request.getID());
         }

@@ -61,7 +61,8 @@ record ChangeRequest(MembershipChange change, Bytes context) {
     /** @throws IllegalArgumentException if this is no such request */
     static ChangeRequest decode(Bytes encoded) {
         if (encoded.length() < 1 + CONTEXT_BYTES) {
-            throw new IllegalArgumentException("a change of membership in " + encoded.length() + " bytes");
+            throw new IllegalArgumentException(
+                    "malformed membership change: unexpected length of " + encoded.length() + " bytes");
         }
         Bytes context = encoded.slice(1, CONTEXT_BYTES);
         int contentFrom = 1 + CONTEXT_BYTES;
@@ -70,7 +71,7 @@ record ChangeRequest(MembershipChange change, Bytes context) {
                     encoded.slice(contentFrom, encoded.length() - contentFrom).toByteBuffer());
             return new ChangeRequest(change(encoded.get(0), member), context);
         } catch (InvalidProtocolBufferException malformed) {
-            throw new IllegalArgumentException("a change of membership that does not parse", malformed);
+            throw new IllegalArgumentException("cannot parse the membership change", malformed);
         }
     }
 
@@ -83,7 +84,7 @@ record ChangeRequest(MembershipChange change, Bytes context) {
             case PROMOTE -> new MembershipChange.Promote(id);
             case REMOVE -> new MembershipChange.Remove(id);
             case UPDATE -> new MembershipChange.UpdateAddresses(id, member.getPeerURLsList());
-            default -> throw new IllegalArgumentException("a change of membership of kind " + kind);
+            default -> throw new IllegalArgumentException("unknown type of membership change: " + kind);
         };
     }
 

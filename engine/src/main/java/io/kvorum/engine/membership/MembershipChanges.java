@@ -146,7 +146,7 @@ public final class MembershipChanges {
         try {
             return MemberListResponse.parseFrom(answer.toByteBuffer()).getMembersList();
         } catch (InvalidProtocolBufferException malformed) {
-            throw new IllegalStateException("the leader's list of members does not parse", malformed);
+            throw new IllegalStateException("cannot parse the leader's member list", malformed);
         }
     }
 

@@ -162,8 +162,8 @@ public final class BoundedReads {
         private KvorumException tooLarge() {
             return KvorumException.withText(
                     StatusCode.RESOURCE_EXHAUSTED,
-                    "the answer needs more than the " + memory.largest()
-                            + " bytes that one answer can have; use a limit, or a range stream",
+                    "the response exceeds the limit of " + memory.largest()
+                            + " bytes per response; set a limit on the range, or use RangeStream",
                     Retry.NEVER);
         }
     }

@@ -38,18 +38,18 @@ final class ArrivingDigest {
     void verify(SpoolFile file) {
         if (file.size() != meta.bytes()
                 || digested < SnapshotFormat.MAGIC.length + SnapshotFormat.END_BYTES - SnapshotFormat.DIGEST_BYTES) {
-            throw new DamagedSnapshotException("a snapshot of " + file.size() + " bytes is too short");
+            throw new DamagedSnapshotException("the snapshot is too short: " + file.size() + " bytes");
         }
         ByteBuffer magic = ByteBuffer.allocate(SnapshotFormat.MAGIC.length);
         SnapshotReader.readFully(file, 0, magic);
         if (!magic.equals(ByteBuffer.wrap(SnapshotFormat.MAGIC))) {
-            throw new DamagedSnapshotException("a snapshot does not begin with its magic");
+            throw new DamagedSnapshotException("the snapshot does not start with the expected magic number");
         }
         ByteBuffer stored = ByteBuffer.allocate(SnapshotFormat.DIGEST_BYTES);
         SnapshotReader.readFully(file, digested, stored);
         ByteBuffer computed = ByteBuffer.wrap(digest.digest());
         if (!computed.equals(stored) || computed.getLong(0) != meta.checksum()) {
-            throw new DamagedSnapshotException("a snapshot's SHA-256 is not that of its content");
+            throw new DamagedSnapshotException("the snapshot's SHA-256 checksum does not match its content");
         }
     }
 }

@@ -113,8 +113,8 @@ public final class Snapshots implements Component {
         }
         long usable = files.usableBytes();
         if (meta.bytes() > usable / 2) {
-            throw new IllegalStateException(
-                    "no room for a snapshot of " + meta.bytes() + " bytes: " + usable + " are left on the disk");
+            throw new IllegalStateException("not enough disk space for a snapshot of " + meta.bytes() + " bytes: "
+                    + usable + " bytes are free");
         }
         current = new Install(meta, files.create("receive-" + nextName++));
         return current;
@@ -149,7 +149,8 @@ public final class Snapshots implements Component {
         @Override
         public void write(ByteBuffer chunk) {
             if (over || file.size() + chunk.remaining() > meta.bytes()) {
-                throw new DamagedSnapshotException("more bytes than the " + meta.bytes() + " that were announced");
+                throw new DamagedSnapshotException(
+                        "received more than the announced " + meta.bytes() + " bytes of the snapshot");
             }
             ByteBuffer appended = chunk.duplicate();
             long position = file.size();

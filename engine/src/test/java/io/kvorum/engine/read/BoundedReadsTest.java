@@ -90,7 +90,7 @@ class BoundedReadsTest {
                 .singleElement()
                 .asString()
                 .startsWith("much RESOURCE_EXHAUSTED")
-                .endsWith("use a limit, or a range stream");
+                .endsWith("set a limit on the range, or use RangeStream");
         assertThat(budget.taken()).isZero();
     }
 

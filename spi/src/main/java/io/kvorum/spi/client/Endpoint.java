@@ -27,7 +27,7 @@ public record Endpoint(String url, Set<Traffic> traffic, Optional<TlsIdentity> t
         traffic = Set.copyOf(traffic);
         boolean secure = url.startsWith("https:") || url.startsWith("unixs:");
         if (secure != tls.isPresent()) {
-            throw new IllegalArgumentException(url + (secure ? " needs" : " has no use for") + " a TLS identity");
+            throw new IllegalArgumentException(url + (secure ? " needs" : " does not use") + " a TLS identity");
         }
     }
 

@@ -76,7 +76,7 @@ public final class ConfigKey<T> {
     public static <T> ConfigKey<T> of(
             String name, String type, T defaultValue, String doc, Function<String, T> parser) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("not a setting's name: " + name);
+            throw new IllegalArgumentException("invalid setting name: " + name);
         }
         Objects.requireNonNull(defaultValue, name);
         return new ConfigKey<>(
@@ -127,7 +127,7 @@ public final class ConfigKey<T> {
     public static ConfigKey<Long> heapBytes(
             String name, long defaultMost, int heapParts, long minimum, long maximum, String doc) {
         long share = Math.max(minimum, Runtime.getRuntime().maxMemory() / heapParts);
-        String sentence = doc + "; by default no more than 1/" + heapParts + " of the heap";
+        String sentence = doc + "; by default at most 1/" + heapParts + " of the heap";
         ConfigKey<Long> key = bytes(name, defaultMost, minimum, maximum, sentence);
         return new ConfigKey<>(
                 name,

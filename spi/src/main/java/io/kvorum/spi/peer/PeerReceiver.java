@@ -21,7 +21,7 @@ public interface PeerReceiver {
      * @param from empty for a stranger (PEER-4)
      */
     default CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this channel answers no calls"));
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("this channel does not accept calls"));
     }
 
     /**
@@ -29,6 +29,7 @@ public interface PeerReceiver {
      * receiver's business. The stage fails to refuse it.
      */
     default CompletionStage<SnapshotSink> onSnapshot(MemberId from, Bytes head) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this channel takes no snapshots"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this channel does not accept snapshots"));
     }
 }

@@ -34,7 +34,7 @@ public final class MemoryBudget {
     /** @param bytesMax the bound, at least 1; {@link Long#MAX_VALUE} for none */
     public MemoryBudget(long bytesMax) {
         if (bytesMax < 1) {
-            throw new IllegalArgumentException("a budget of " + bytesMax + " bytes");
+            throw new IllegalArgumentException("invalid memory budget of " + bytesMax + " bytes");
         }
         this.bytesMax = bytesMax;
         this.middleBytes = Math.max(SMALL_BYTES, bytesMax / MIDDLE_PART);
@@ -136,7 +136,7 @@ public final class MemoryBudget {
      */
     public boolean takeLater(long bytes, Runnable granted) {
         if (!fits(bytes)) {
-            throw new IllegalArgumentException(bytes + " bytes never fit into a budget of " + bytesMax);
+            throw new IllegalArgumentException(bytes + " bytes exceed the whole budget of " + bytesMax);
         }
         synchronized (waiting) {
             if (waiting.size() >= WAITING_MAX) {
@@ -163,7 +163,7 @@ public final class MemoryBudget {
     /** Gives back what was taken. */
     public void give(long bytes) {
         if (taken.addAndGet(-bytes) < 0) {
-            throw new IllegalStateException("more memory was given back than taken");
+            throw new IllegalStateException("more memory was released than acquired");
         }
         if (waitingCount != 0) {
             grant();

@@ -12,7 +12,7 @@ import java.util.Objects;
 public record Keyspace(String name, Keyspace.KeyShape shape, Keyspace.SizeClass size) {
     public Keyspace {
         if (!name.matches("[a-z][a-z0-9]{0,30}")) {
-            throw new IllegalArgumentException("not a keyspace name: " + name);
+            throw new IllegalArgumentException("invalid keyspace name: " + name);
         }
     }
 
@@ -50,7 +50,7 @@ public record Keyspace(String name, Keyspace.KeyShape shape, Keyspace.SizeClass 
 
         public KeyShape {
             if (lengthMin < 1 || lengthMin > lengthMax || lengthMax > LENGTH_LIMIT) {
-                throw new IllegalArgumentException("key length from " + lengthMin + " to " + lengthMax);
+                throw new IllegalArgumentException("invalid key length range: " + lengthMin + " to " + lengthMax);
             }
         }
 

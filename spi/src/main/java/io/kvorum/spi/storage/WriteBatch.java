@@ -29,7 +29,8 @@ public final class WriteBatch {
     private WriteBatch add(Keyspace keyspace, Bytes key, Bytes value) {
         int length = key.length();
         if (length < keyspace.shape().lengthMin() || length > keyspace.shape().lengthMax()) {
-            throw new IllegalArgumentException("key of " + length + " bytes in keyspace " + keyspace.name());
+            throw new IllegalArgumentException(
+                    "invalid key length of " + length + " bytes in keyspace " + keyspace.name());
         }
         keyspaces.add(keyspace);
         keys.add(key);

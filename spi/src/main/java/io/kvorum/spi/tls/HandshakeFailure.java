@@ -20,46 +20,48 @@ public final class HandshakeFailure {
     private static final Pattern ALERT =
             Pattern.compile("(?:[Ff]atal alert: |\\b(?:TLSV1|SSLV3)_(?:ALERT_)?)([A-Za-z0-9_]+)");
 
-    private static final String REFUSED = "the other side refused %s: ";
+    private static final String REFUSED = "the other side rejected %s: ";
 
     /** What an alert means (RFC 8446, section 6.2). */
     private static final Map<String, String> ALERTS = Map.ofEntries(
-            Map.entry("unknown_ca", REFUSED + "it does not trust the authority that issued it"),
+            Map.entry("unknown_ca", REFUSED + "it does not trust the CA that issued it"),
             Map.entry("certificate_revoked", REFUSED + "it is revoked"),
             Map.entry("certificate_expired", REFUSED + "it has expired or is not valid yet"),
-            Map.entry("bad_certificate", REFUSED + "it may not be used for this, or its names are not allowed"),
-            Map.entry("unsupported_certificate", REFUSED + "it is of a kind that cannot be used there"),
-            Map.entry("certificate_unknown", REFUSED + "its log says why"),
+            Map.entry("bad_certificate", REFUSED + "it is not valid for this purpose, or its names are not allowed"),
+            Map.entry("unsupported_certificate", REFUSED + "its type is not supported there"),
+            Map.entry("certificate_unknown", REFUSED + "see the other side's log for the reason"),
             Map.entry("access_denied", REFUSED + "its names are not allowed"),
-            Map.entry("certificate_required", "the other side demands a certificate, and was shown none"),
+            Map.entry("certificate_required", "the other side requires a certificate, but none was presented"),
             Map.entry(
                     "illegal_parameter",
-                    "the other side does not take something of the handshake, such as a certificate whose key usage has no"
+                    "the other side rejected a handshake parameter, such as a certificate whose key usage lacks"
                             + " digitalSignature"),
-            Map.entry("protocol_version", "the other side speaks other versions of TLS"),
+            Map.entry("protocol_version", "the other side supports only other TLS versions"),
             Map.entry(
                     "handshake_failure",
-                    "the other side demands a certificate, or the two have no version, cipher or kind of key in common"),
-            Map.entry("unrecognized_name", "the other side does not serve the name by which it was called"),
-            Map.entry("no_application_protocol", "the other side does not speak the protocol that was asked for"));
+                    "the other side requires a certificate, or the two sides have no TLS version, cipher suite or"
+                            + " key type in common"),
+            Map.entry("unrecognized_name", "the other side does not serve the requested host name (SNI)"),
+            Map.entry(
+                    "no_application_protocol",
+                    "the other side does not support the requested application protocol (ALPN)"));
 
     /** What the libraries say of this side's own view, by a part of their texts. */
     private static final Map<String, String> OWN = Map.ofEntries(
+            Map.entry("PEER_DID_NOT_RETURN_A_CERTIFICATE", "the other side presented no usable certificate"),
+            Map.entry("Empty client certificate chain", "the other side presented no usable certificate"),
             Map.entry(
-                    "PEER_DID_NOT_RETURN_A_CERTIFICATE", "the other side showed no certificate that can be used here"),
-            Map.entry("Empty client certificate chain", "the other side showed no certificate that can be used here"),
-            Map.entry(
-                    "KEY_USAGE_BIT_INCORRECT", "the key usage of the other side's certificate has no digitalSignature"),
+                    "KEY_USAGE_BIT_INCORRECT", "the key usage of the other side's certificate lacks digitalSignature"),
             // What comes then is not encrypted, where only encrypted records are expected.
-            Map.entry("BAD_PACKET_LENGTH", "the other side broke off the handshake"),
-            Map.entry("Insufficient buffer remaining for AEAD", "the other side broke off the handshake"),
-            Map.entry("UNSUPPORTED_PROTOCOL", "the two sides have no version of TLS in common"),
+            Map.entry("BAD_PACKET_LENGTH", "the other side aborted the handshake"),
+            Map.entry("Insufficient buffer remaining for AEAD", "the other side aborted the handshake"),
+            Map.entry("UNSUPPORTED_PROTOCOL", "the two sides have no TLS version in common"),
             Map.entry("WRONG_VERSION_NUMBER", "the other side does not speak TLS"),
             Map.entry("not an SSL/TLS record", "the other side does not speak TLS"),
             Map.entry("nrecognized SSL message", "the other side does not speak TLS"),
             Map.entry("NO_SHARED_CIPHER", "the two sides have no cipher suite in common"),
             Map.entry("no cipher suites in common", "the two sides have no cipher suite in common"),
-            Map.entry("NO_COMMON_SIGNATURE_ALGORITHMS", "the two sides have no kind of signature in common"));
+            Map.entry("NO_COMMON_SIGNATURE_ALGORITHMS", "the two sides have no signature algorithm in common"));
 
     private HandshakeFailure() {}
 

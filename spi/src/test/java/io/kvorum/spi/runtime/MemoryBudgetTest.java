@@ -93,7 +93,7 @@ class MemoryBudgetTest {
     void whatNeverFitsIsToldBefore() {
         assertThat(budget.fits(5 * MIB)).isTrue();
         assertThat(budget.fits(6 * MIB)).isFalse();
-        assertThatThrownBy(() -> budget.takeLater(7 * MIB, () -> {})).hasMessageContaining("never fit");
+        assertThatThrownBy(() -> budget.takeLater(7 * MIB, () -> {})).hasMessageContaining("exceed the whole budget");
     }
 
     @Test

@@ -12,15 +12,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an operator reads of a handshake that failed, whichever library did it. */
 class HandshakeFailureTest {
-    private static final String REFUSED = "the other side refused this side's certificate: ";
+    private static final String REFUSED = "the other side rejected this side's certificate: ";
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "Received fatal alert: unknown_ca|it does not trust the authority that issued it (alert unknown_ca)",
-                "(certificate_unknown) Received fatal alert: certificate_unknown|its log says why (alert certificate_unknown)",
-                "error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA|it does not trust the authority that issued it (alert unknown_ca)",
+                "Received fatal alert: unknown_ca|it does not trust the CA that issued it (alert unknown_ca)",
+                "(certificate_unknown) Received fatal alert: certificate_unknown|see the other side's log for the reason (alert certificate_unknown)",
+                "error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA|it does not trust the CA that issued it (alert unknown_ca)",
                 "error:10000414:SSL routines:OPENSSL_internal:SSLV3_ALERT_CERTIFICATE_REVOKED|it is revoked (alert certificate_revoked)",
             })
     void anAlertOfTheOtherSideIsTranslated(String text, String meaning) {
@@ -33,8 +33,8 @@ class HandshakeFailureTest {
             delimiter = '|',
             value = {
                 "Received fatal alert: internal_error|the other side ended the handshake (alert internal_error)",
-                "error:100000c0:SSL routines:OPENSSL_internal:PEER_DID_NOT_RETURN_A_CERTIFICATE|the other side showed no certificate that can be used here",
-                "Insufficient buffer remaining for AEAD cipher fragment (2). Needs to be more than tag size (16)|the other side broke off the handshake",
+                "error:100000c0:SSL routines:OPENSSL_internal:PEER_DID_NOT_RETURN_A_CERTIFICATE|the other side presented no usable certificate",
+                "Insufficient buffer remaining for AEAD cipher fragment (2). Needs to be more than tag size (16)|the other side aborted the handshake",
                 "not an SSL/TLS record: 48545450|the other side does not speak TLS",
                 "something new|something new",
             })

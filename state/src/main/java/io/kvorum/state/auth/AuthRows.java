@@ -97,7 +97,7 @@ public final class AuthRows {
                             throw new StorageCorruptionException("unknown row " + key + " in keyspace auth", null);
                     }
                 } catch (InvalidProtocolBufferException damaged) {
-                    throw new StorageCorruptionException("row " + key + " in keyspace auth does not parse", damaged);
+                    throw new StorageCorruptionException("cannot parse row " + key + " in keyspace auth", damaged);
                 }
             }
 

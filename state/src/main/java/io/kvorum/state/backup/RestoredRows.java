@@ -58,7 +58,7 @@ final class RestoredRows implements SortedRows {
     private boolean takeChange(Bytes revision, Bytes row) {
         boolean deletion = revision.length() == REVISION_BYTES + 1 && revision.get(REVISION_BYTES) == 't';
         if (!deletion && revision.length() != REVISION_BYTES || revision.get(SUB_REVISION_AT - 1) != '_') {
-            throw new InvalidStateException("the row " + revision + " of the history is under no revision");
+            throw new InvalidStateException("the key of history row " + revision + " is not a revision");
         }
         KeyValue pair = RestoredState.parsed("a pair", () -> KeyValue.parseFrom(row.toByteBuffer()));
         if (pair.getKey().isEmpty()) {
@@ -72,7 +72,7 @@ final class RestoredRows implements SortedRows {
                         && pair.getCreateRevision() > 0
                         && pair.getCreateRevision() <= main;
         if (main < 1 || sub < 0 || sub > Integer.MAX_VALUE || !consistent) {
-            throw new InvalidStateException("the row " + revision + " of the history contradicts itself");
+            throw new InvalidStateException("history row " + revision + " is inconsistent");
         }
         keyspace = EngineRows.KEYS;
         key = revision.slice(0, REVISION_BYTES);

@@ -74,15 +74,15 @@ public final class RestoredState {
                     && ReleaseVersion.parse(version.toUtf8())
                             .filter(release -> release.isAbove(own))
                             .isPresent()) {
-                throw new InvalidStateException("the snapshot is of release " + version.toUtf8()
-                        + ", which is newer than what this server knows");
+                throw new InvalidStateException("the snapshot is from release " + version.toUtf8()
+                        + ", which is newer than this server supports");
             }
         }
     }
 
     private static long raised(long revision, long bump) {
         if (revision > Long.MAX_VALUE - bump) {
-            throw new InvalidStateException("revision " + revision + " cannot be raised by " + bump);
+            throw new InvalidStateException("revision " + revision + " cannot be increased by " + bump);
         }
         return revision + bump;
     }
@@ -90,7 +90,7 @@ public final class RestoredState {
     private long compaction(String name) {
         Bytes revision = find("meta", name);
         if (revision != null && revision.length() != REVISION_BYTES) {
-            throw new InvalidStateException(name + " is no revision");
+            throw new InvalidStateException(name + " is not a valid revision");
         }
         return revision == null ? NEVER : revision.toByteBuffer().getLong();
     }
@@ -154,7 +154,7 @@ public final class RestoredState {
         try {
             return parsing.parse();
         } catch (IOException damaged) {
-            throw new InvalidStateException(what + " in the snapshot does not parse: " + damaged.getMessage());
+            throw new InvalidStateException("cannot parse " + what + " in the snapshot: " + damaged.getMessage());
         }
     }
 }

@@ -240,7 +240,7 @@ public final class ClusterState {
         try {
             return Member.parseFrom(row.toByteBuffer());
         } catch (InvalidProtocolBufferException damaged) {
-            throw new StorageCorruptionException("a member's row in keyspace cluster does not parse", damaged);
+            throw new StorageCorruptionException("cannot parse a member's row in keyspace cluster", damaged);
         }
     }
 }

@@ -45,13 +45,13 @@ public final class CallAnswer {
      */
     public static Bytes open(Bytes answer) {
         if (answer.isEmpty()) {
-            throw new IllegalArgumentException("an answer of no bytes");
+            throw new IllegalArgumentException("the response is empty");
         }
         if (answer.get(0) == DONE) {
             return answer.slice(1, answer.length() - 1);
         }
         if (answer.get(0) != REFUSED || answer.length() < 2) {
-            throw new IllegalArgumentException("an answer that begins with " + answer.get(0));
+            throw new IllegalArgumentException("the response starts with the unknown byte " + answer.get(0));
         }
         throw KvorumException.withText(
                 StatusCode.ofNumber(answer.get(1)),

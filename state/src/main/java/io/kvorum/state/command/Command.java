@@ -100,14 +100,15 @@ public record Command(
             request.writeTo(out);
             out.checkNoSpaceLeft();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("an array of the computed size was too small", impossible);
+            throw new UncheckedIOException("the encoded command is larger than its computed size", impossible);
         }
         return Bytes.wrap(encoded);
     }
 
     /** For a member that must not go on, as it would apply less than others. */
     public static NewerDataException unknown(int format, int operation) {
-        return new NewerDataException("the log holds a command of format " + format + " with operation " + operation);
+        return new NewerDataException(
+                "the log contains a command of format " + format + " with operation " + operation);
     }
 
     /**

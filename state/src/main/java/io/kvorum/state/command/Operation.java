@@ -34,7 +34,7 @@ public record Operation<Q extends MessageLite, A>(
 
     public Operation {
         if (code < 1 || code > CODE_MAX) {
-            throw new IllegalArgumentException("operation " + name + " has the code " + code);
+            throw new IllegalArgumentException("operation " + name + " has the invalid code " + code);
         }
     }
 

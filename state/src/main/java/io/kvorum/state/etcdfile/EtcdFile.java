@@ -58,7 +58,7 @@ public final class EtcdFile implements AutoCloseable {
         while (ready.isEmpty()) {
             if (!pass.step(1)) {
                 if (pass.pages.count() != pageCount) {
-                    throw new IllegalStateException("the rows were not the same when they were read again");
+                    throw new IllegalStateException("the rows changed between two passes");
                 }
                 return ready.poll();
             }

@@ -29,7 +29,7 @@ public final class EtcdImage {
         try (TreeWalk names = new TreeWalk(pages, pages.page(pages.root()))) {
             while (names.next()) {
                 if (names.flags() != PageDraft.BUCKET || names.value().length() < BUCKET_HEADER_BYTES) {
-                    throw InvalidImageException.damaged("the list of buckets holds something else");
+                    throw InvalidImageException.damaged("the bucket list has an entry that is not a bucket");
                 }
                 buckets.put(names.key().toUtf8(), names.value());
             }

@@ -18,16 +18,17 @@ final class ImagePage {
     ImagePage(ByteBuffer content) {
         bytes = content.order(ByteOrder.LITTLE_ENDIAN);
         if (bytes.limit() < HEADER_BYTES) {
-            throw InvalidImageException.damaged("a page of " + bytes.limit() + " bytes");
+            throw InvalidImageException.damaged("a page has only " + bytes.limit() + " bytes");
         }
         int flags = bytes.getShort(8) & 0xFFFF;
         if (flags != BRANCH && flags != LEAF) {
-            throw InvalidImageException.damaged("a page in a tree has the kind " + flags);
+            throw InvalidImageException.damaged("a tree page has the unexpected type " + flags);
         }
         leaf = flags == LEAF;
         count = bytes.getShort(10) & 0xFFFF;
         if (HEADER_BYTES + (long) ELEMENT_BYTES * count > bytes.limit()) {
-            throw InvalidImageException.damaged("a page of " + bytes.limit() + " bytes claims " + count + " elements");
+            throw InvalidImageException.damaged(
+                    "a page of " + bytes.limit() + " bytes claims to have " + count + " elements");
         }
     }
 
@@ -61,7 +62,7 @@ final class ImagePage {
     private Bytes part(int element, long from, long length) {
         long start = at(element) + number(element, leaf ? 4 : 0) + from;
         if (start + length > bytes.limit()) {
-            throw InvalidImageException.damaged("an element reaches over the end of its page");
+            throw InvalidImageException.damaged("an element extends past the end of its page");
         }
         byte[] part = new byte[(int) length];
         bytes.get((int) start, part);

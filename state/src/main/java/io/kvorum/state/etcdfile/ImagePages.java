@@ -33,11 +33,11 @@ final class ImagePages {
             pageBytes *= 2;
         } while (newest == null && pageBytes <= MetaPage.PAGE_BYTES_MAX);
         if (newest == null) {
-            throw new InvalidImageException("this is no snapshot of etcd: it has no valid first page");
+            throw new InvalidImageException("this is not an etcd snapshot: it has no valid meta page");
         }
         if (newest.pageCount() < PAGES_FIRST || newest.pageCount() > file.size() / newest.pageBytes()) {
-            throw new InvalidImageException("the snapshot is cut off: it should have " + newest.pageCount()
-                    + " pages of " + newest.pageBytes() + " bytes, and has " + file.size() + " bytes");
+            throw new InvalidImageException("the snapshot is truncated: it should have " + newest.pageCount()
+                    + " pages of " + newest.pageBytes() + " bytes, but has " + file.size() + " bytes");
         }
         return new ImagePages(file, newest);
     }
@@ -57,16 +57,17 @@ final class ImagePages {
     /** Reads a page of a tree. */
     ImagePage page(long id) {
         if (id < PAGES_FIRST || id >= meta.pageCount()) {
-            throw InvalidImageException.damaged("page " + id + " is named, but there are " + meta.pageCount());
+            throw InvalidImageException.damaged(
+                    "page " + id + " is referenced, but the file has only " + meta.pageCount() + " pages");
         }
         long position = id * meta.pageBytes();
         ByteBuffer header = bytes(file, position, HEADER_BYTES);
         long pages = 1 + Integer.toUnsignedLong(header.getInt(12));
         if (header.getLong(0) != id) {
-            throw InvalidImageException.damaged("page " + id + " says that it is page " + header.getLong(0));
+            throw InvalidImageException.damaged("page " + id + " has the ID " + header.getLong(0) + " in its header");
         }
         if (pages > meta.pageCount() - id || pages * meta.pageBytes() > PAGE_WITH_CONTINUATIONS_MAX) {
-            throw InvalidImageException.damaged("page " + id + " claims to run on for " + pages + " pages");
+            throw InvalidImageException.damaged("page " + id + " claims to span " + pages + " pages");
         }
         return new ImagePage(bytes(file, position, (int) (pages * meta.pageBytes())));
     }

@@ -58,14 +58,14 @@ final class TreeWalk implements RowCursor {
         value = leaf.value(element);
         flags = leaf.flags(element);
         if (before != null && before.compareTo(key) >= 0) {
-            throw InvalidImageException.damaged("the keys " + before + " and " + key + " are not in order");
+            throw InvalidImageException.damaged("the keys " + before + " and " + key + " are out of order");
         }
     }
 
     private void descend(long id) {
         ImagePage page = pages.page(id);
         if (seen.get((int) id) || path.size() == DEPTH_MAX) {
-            throw InvalidImageException.damaged("page " + id + " is reached twice, or lies too deep");
+            throw InvalidImageException.damaged("page " + id + " is referenced twice, or is nested too deeply");
         }
         seen.set((int) id);
         path.push(new Place(page));

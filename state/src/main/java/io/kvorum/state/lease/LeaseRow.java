@@ -44,7 +44,7 @@ public final class LeaseRow {
             writeField(out, 3, record.remainingSeconds());
             out.flush();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory cannot be written", impossible);
+            throw new UncheckedIOException("failed to write to an in-memory buffer", impossible);
         }
         return Bytes.wrap(bytes.toByteArray());
     }
@@ -73,7 +73,7 @@ public final class LeaseRow {
 
     static <L extends LeaseRecord> L decode(Bytes key, Bytes value, LeaseObserver<L> observer) {
         if (value.length() != LENGTH || value.get(0) != FORMAT) {
-            throw new StorageCorruptionException("the row of lease " + key + " has an unknown form: " + value, null);
+            throw new StorageCorruptionException("the row of lease " + key + " has an unknown format: " + value, null);
         }
         ByteBuffer content = value.toByteBuffer().position(1);
         return observer.create(key.toByteBuffer().getLong(), content.getLong(), content.getLong());

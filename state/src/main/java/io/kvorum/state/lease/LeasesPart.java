@@ -95,7 +95,7 @@ public final class LeasesPart implements ReplicatedPart {
     /** Attaches a stored pair after other rows were taken over (R136). */
     public void reattach(ByteString key, long lease) {
         if (!leases.reattach(key, lease)) {
-            LOGGER.warn("a stored key names lease {}, which does not exist", Long.toHexString(lease));
+            LOGGER.warn("a stored key refers to lease {}, which does not exist", Long.toHexString(lease));
         }
     }
 

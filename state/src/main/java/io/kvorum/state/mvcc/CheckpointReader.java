@@ -37,7 +37,7 @@ final class CheckpointReader {
         } catch (IOException unusable) {
             LOG.atInfo()
                     .addKeyValue("reason", unusable.getMessage())
-                    .log("the checkpoint of the key index is not used: this start reads all rows");
+                    .log("ignoring the checkpoint of the key index; this startup reads all rows");
             delete(files.full());
         }
         delete(files.differential());
@@ -65,7 +65,7 @@ final class CheckpointReader {
             VerifiedCheckpoint differential = VerifiedCheckpoint.of(files.differential());
             try (InputStream source = files.differential().read()) {
                 if (!full.id().isNextIn(decoder(source))) {
-                    throw new IOException("it belongs to another full checkpoint");
+                    throw new IOException("it belongs to a different full checkpoint");
                 }
             }
             differential.trailer().requireFit(storage);
@@ -73,7 +73,7 @@ final class CheckpointReader {
         } catch (IOException unusable) {
             LOG.atInfo()
                     .addKeyValue("reason", unusable.getMessage())
-                    .log("the differential checkpoint of the key index is not used: this start reads more rows");
+                    .log("ignoring the differential checkpoint of the key index; this startup reads more rows");
             delete(files.differential());
             return Optional.empty();
         }
@@ -120,7 +120,7 @@ final class CheckpointReader {
         try {
             file.delete();
         } catch (IOException failure) {
-            LOG.warn("the checkpoint of the key index cannot be removed: {}", failure.toString());
+            LOG.warn("cannot delete the checkpoint of the key index: {}", failure.toString());
         }
     }
 }

@@ -41,7 +41,7 @@ record CheckpointTrailer(long complete, long newest, long compacted, long finger
                 new CheckpointTrailer(fields.getLong(), fields.getLong(), fields.getLong(), fields.getLong());
         int version = fields.getInt();
         if (version != VERSION && version != VERSION_UNPACKED) {
-            throw new IOException("it has the form of another release");
+            throw new IOException("it has the format of a different release");
         }
         return trailer;
     }
@@ -67,7 +67,7 @@ record CheckpointTrailer(long complete, long newest, long compacted, long finger
             throw new IOException("it is older than the last compaction");
         }
         if (Compaction.finishedIn(storage) < compacted || fingerprint(storage, newest) != fingerprint) {
-            throw new IOException("it was made of other rows than the storage has");
+            throw new IOException("it does not match the rows in the storage");
         }
     }
 }

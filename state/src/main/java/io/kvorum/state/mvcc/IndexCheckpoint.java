@@ -146,7 +146,7 @@ public final class IndexCheckpoint {
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
             if (cancelled) {
-                throw new CancellationException("the checkpoint is not wanted any more");
+                throw new CancellationException("the checkpoint was canceled");
             }
             bytes += length;
             super.write(source, offset, length);

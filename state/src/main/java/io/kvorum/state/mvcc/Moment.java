@@ -44,8 +44,8 @@ abstract class Moment implements PairSource {
             // Of a command that was executed long ago, and came again.
             throw KvorumException.withText(
                     StatusCode.OUT_OF_RANGE,
-                    "the request was carried out before, and what it showed of revision " + at
-                            + " has been compacted since",
+                    "the request was already executed, and revision " + at
+                            + ", which its response was read from, has since been compacted",
                     Retry.UNKNOWN_OUTCOME);
         }
         return select(interval, at, changesSeen, descending, limit);

@@ -19,8 +19,7 @@ final class MvccMetrics {
         deletes = metrics.counter("etcd_mvcc_delete_total", "Total number of deletes seen by this member.");
         ranges = metrics.counter("etcd_mvcc_range_total", "Total number of ranges seen by this member.");
         transactions = metrics.counter("etcd_mvcc_txn_total", "Total number of txns seen by this member.");
-        searches = metrics.counter(
-                "kvorum_mvcc_searches_total", "Times that the index of the keys was searched for what a read shows.");
+        searches = metrics.counter("kvorum_mvcc_searches_total", "Number of key index searches made for reads.");
         compactedRevisions =
                 metrics.counter("etcd_debugging_mvcc_db_compaction_keys_total", "Total number of db keys compacted.");
         // A gauge, although it only grows: that is its type in etcd.

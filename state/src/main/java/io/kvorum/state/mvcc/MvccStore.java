@@ -134,7 +134,7 @@ public final class MvccStore implements History {
     /** Begins the changes of one command; one at a time. Apply lane. */
     public WriteTransaction begin() {
         if (inTransaction) {
-            throw new IllegalStateException("the transaction of revision " + (current + 1) + " has not ended");
+            throw new IllegalStateException("the transaction of revision " + (current + 1) + " is still open");
         }
         inTransaction = true;
         return new WriteTransaction(this, current + 1);
@@ -502,7 +502,7 @@ public final class MvccStore implements History {
     /** Rows that must exist, as they were not compacted. */
     static <T> T present(T rows) {
         if (rows == null) {
-            throw new IllegalStateException("a row that the index names is not in the storage");
+            throw new IllegalStateException("a row that the index refers to is missing from the storage");
         }
         return rows;
     }

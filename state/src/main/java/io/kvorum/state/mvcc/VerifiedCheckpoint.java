@@ -16,7 +16,7 @@ record VerifiedCheckpoint(CheckpointId id, CheckpointTrailer trailer) {
         long size = file.size();
         long left = size - CheckpointTrailer.BYTES - Integer.BYTES;
         if (left <= 0) {
-            throw new IOException("it is cut off");
+            throw new IOException("it is truncated");
         }
         CRC32C crc = new CRC32C();
         try (DataInputStream in = new DataInputStream(new CheckedInputStream(file.read(), crc))) {
@@ -27,7 +27,7 @@ record VerifiedCheckpoint(CheckpointId id, CheckpointTrailer trailer) {
             byte[] trailer = in.readNBytes(CheckpointTrailer.BYTES);
             int sum = (int) crc.getValue();
             if (in.readInt() != sum) {
-                throw new IOException("its checksum is wrong");
+                throw new IOException("its checksum does not match");
             }
             return new VerifiedCheckpoint(new CheckpointId(size, sum), CheckpointTrailer.decode(trailer));
         }

@@ -83,7 +83,7 @@ record OutcomeCodec(TxnExecutor transactions, Supplier<Header> header) {
         } catch (KvorumException refusal) {
             return new Outcome.Refused<>(refusal);
         } catch (InvalidProtocolBufferException damaged) {
-            throw new StorageCorruptionException("the answer to a request that was repeated does not parse", damaged);
+            throw new StorageCorruptionException("cannot parse the stored response to a retried request", damaged);
         }
     }
 

@@ -23,7 +23,7 @@ record RememberedRequest(long number, long wallMilliseconds, RequestKey key, Byt
     static RememberedRequest read(Bytes rowKey, Bytes value) {
         if (value.length() < HEAD_BYTES || value.get(0) != FORMAT) {
             throw new StorageCorruptionException(
-                    "the row of repeatable request " + rowKey + " has an unknown form", null);
+                    "the row of retryable request " + rowKey + " has an unknown format", null);
         }
         ByteBuffer head = value.toByteBuffer().position(1);
         long time = head.getLong();

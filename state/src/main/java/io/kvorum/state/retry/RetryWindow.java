@@ -54,9 +54,11 @@ public final class RetryWindow implements ReplicatedPart {
         outcomes = new OutcomeCodec(transactions, header);
         repetitions = metrics.counter(
                 "kvorum_repeated_requests_total",
-                "Requests that came again under the same id and got the answer of the first time.");
+                "Number of requests that were retried with the same ID and received the original response.");
         metrics.gauge(
-                "kvorum_repeatable_requests", "Requests that would be recognised if they came again.", () -> size);
+                "kvorum_repeatable_requests",
+                "Number of requests that are remembered so that a retry is recognized.",
+                () -> size);
     }
 
     /**

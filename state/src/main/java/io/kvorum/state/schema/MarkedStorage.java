@@ -50,7 +50,7 @@ public final class MarkedStorage extends StorageDecorator {
         }
         int known = kinds.stream().mapToInt(RowKind::dataVersion).max().orElse(0);
         if (version > Math.max(known, UNMARKED)) {
-            throw new NewerDataException("the storage holds rows of data version " + version);
+            throw new NewerDataException("the storage contains rows of data version " + version);
         }
         this.held = new Newest(version, mark != null);
     }

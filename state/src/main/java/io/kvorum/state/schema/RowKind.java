@@ -21,10 +21,10 @@ public record RowKind(int number, String name, Keyspace keyspace, Bytes prefix, 
 
     public RowKind {
         if (dataVersion < 1) {
-            throw new IllegalArgumentException("rows of kind " + name + " came with no release");
+            throw new IllegalArgumentException("row kind " + name + " names no release that introduced it");
         }
         if (number < 1 || number > NUMBER_MAX) {
-            throw new IllegalArgumentException("rows of kind " + name + " have the number " + number);
+            throw new IllegalArgumentException("row kind " + name + " has the invalid number " + number);
         }
     }
 

@@ -28,13 +28,12 @@ public final class Schema {
             RowKind other = byNumber.putIfAbsent(kind.number(), kind);
             if (other != null) {
                 throw new IllegalArgumentException(
-                        "two kinds of rows have the number " + kind.number() + ": " + other + ", " + kind);
+                        "two row kinds have the number " + kind.number() + ": " + other + ", " + kind);
             }
             List<RowKind> neighbours = kinds.get(kind.keyspace());
             for (RowKind neighbour : neighbours) {
                 if (neighbour.hasKey(kind.prefix()) || kind.hasKey(neighbour.prefix())) {
-                    throw new IllegalArgumentException(
-                            "keys of one row may be of two kinds: " + neighbour + ", " + kind);
+                    throw new IllegalArgumentException("the keys of two row kinds overlap: " + neighbour + ", " + kind);
                 }
             }
             neighbours.add(kind);
@@ -44,7 +43,7 @@ public final class Schema {
         }
         kinds.forEach((keyspace, there) -> {
             if (there.isEmpty()) {
-                throw new IllegalArgumentException("nothing says what rows keyspace " + keyspace.name() + " has");
+                throw new IllegalArgumentException("no row kind is declared for keyspace " + keyspace.name());
             }
         });
     }
@@ -60,7 +59,7 @@ public final class Schema {
                 return kind;
             }
         }
-        throw new IllegalStateException("row " + key + " of keyspace " + keyspace.name() + " is of no known kind");
+        throw new IllegalStateException("row " + key + " of keyspace " + keyspace.name() + " is of an unknown kind");
     }
 
     /** The kind of this number; empty if this release does not know it. */
@@ -87,8 +86,8 @@ public final class Schema {
             // To remove such rows is right: a cluster that goes back to an older release has to.
             boolean stored = batch.value(i) != null;
             if (stored && batch.keyspace(i).equals(kind.keyspace()) && kind.hasKey(batch.key(i))) {
-                throw new IllegalStateException("a row of kind " + kind + " was written before all members run release "
-                        + kind.since() + " or later");
+                throw new IllegalStateException("a row of kind " + kind
+                        + " was written before all members were running release " + kind.since() + " or later");
             }
         }
     }

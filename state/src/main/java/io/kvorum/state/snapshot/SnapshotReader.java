@@ -36,7 +36,7 @@ public final class SnapshotReader implements SortedRows {
         int number = chunk.get();
         keyspace = schema.numbered(number)
                 .orElseThrow(() -> new DamagedSnapshotException(
-                        "a snapshot has rows of kind " + number + ", which this release does not know"))
+                        "the snapshot contains rows of kind " + number + ", which this release does not support"))
                 .keyspace();
         key = take(chunk.getShort() & 0xffff);
         value = take(chunk.getInt());
@@ -60,7 +60,7 @@ public final class SnapshotReader implements SortedRows {
 
     private boolean nextChunk() {
         if (givenUp.getAsBoolean()) {
-            throw new CancellationException("the snapshot is not wanted any more");
+            throw new CancellationException("loading the snapshot was canceled");
         }
         ByteBuffer header = ByteBuffer.allocate(SnapshotFormat.CHUNK_HEADER_BYTES);
         readFully(file, position, header);
@@ -69,12 +69,13 @@ public final class SnapshotReader implements SortedRows {
             return false;
         }
         if (length < 0 || position + length > file.size()) {
-            throw new DamagedSnapshotException("chunk at " + position + " of a snapshot claims " + length + " bytes");
+            throw new DamagedSnapshotException(
+                    "the snapshot chunk at offset " + position + " has the invalid length " + length);
         }
         ByteBuffer payload = ByteBuffer.allocate(length);
         readFully(file, position + SnapshotFormat.CHUNK_HEADER_BYTES, payload);
         if (SnapshotFormat.checksum(payload) != header.getInt()) {
-            throw new DamagedSnapshotException("chunk at " + position + " of a snapshot is damaged");
+            throw new DamagedSnapshotException("the snapshot chunk at offset " + position + " is damaged");
         }
         position += SnapshotFormat.CHUNK_HEADER_BYTES + length;
         chunk = payload;
@@ -93,7 +94,8 @@ public final class SnapshotReader implements SortedRows {
         int start = target.position();
         while (target.hasRemaining()) {
             if (file.read(position + target.position() - start, target) == 0) {
-                throw new DamagedSnapshotException("a snapshot ends at " + file.size() + " in the midst of a chunk");
+                throw new DamagedSnapshotException(
+                        "the snapshot is truncated: it ends at offset " + file.size() + ", in the middle of a chunk");
             }
         }
         target.position(start);

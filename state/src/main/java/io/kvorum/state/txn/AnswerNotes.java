@@ -35,7 +35,7 @@ record AnswerNotes(long newRevision, int[] changesAfter, BitSet choices) {
             out.writeByteArrayNoTag(choices.toByteArray());
             out.flush();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory cannot be written", impossible);
+            throw new UncheckedIOException("failed to write to an in-memory buffer", impossible);
         }
         return Bytes.wrap(bytes.toByteArray());
     }
@@ -52,7 +52,7 @@ record AnswerNotes(long newRevision, int[] changesAfter, BitSet choices) {
             }
             return new AnswerNotes(revision, changesAfter, BitSet.valueOf(in.readByteArray()));
         } catch (IOException damaged) {
-            throw new StorageCorruptionException("the notes of a command's answer cannot be read", damaged);
+            throw new StorageCorruptionException("cannot parse the stored record of a command's response", damaged);
         }
     }
 }

@@ -63,7 +63,8 @@ public final class RequestRights {
                 case REQUEST_PUT -> require(operation.getRequestPut(), rights, attached);
                 case REQUEST_DELETE_RANGE -> require(operation.getRequestDeleteRange(), rights);
                 case REQUEST_TXN -> require(operation.getRequestTxn(), rights, attached);
-                case REQUEST_NOT_SET -> throw new IllegalStateException("a request without content was let through");
+                case REQUEST_NOT_SET ->
+                    throw new IllegalStateException("an operation without content passed validation");
             }
         }
     }

@@ -68,7 +68,7 @@ final class KeyRows {
         try {
             return parser.parseFrom(row.toByteBuffer());
         } catch (InvalidProtocolBufferException damaged) {
-            throw new StorageCorruptionException("a row in keyspace v2keys does not parse", damaged);
+            throw new StorageCorruptionException("cannot parse a row in keyspace v2keys", damaged);
         }
     }
 

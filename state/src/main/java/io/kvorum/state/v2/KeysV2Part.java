@@ -44,7 +44,7 @@ public final class KeysV2Part implements ReplicatedPart {
 
     public KeysV2Part(Metrics metrics) {
         this.counts = new KeyCounts(metrics);
-        metrics.gauge("kvorum_v2_tree_bytes", "Memory that the keys of the v2 API take, estimated.", this::bytes);
+        metrics.gauge("kvorum_v2_tree_bytes", "Estimated memory used by the keys of the v2 API.", this::bytes);
     }
 
     /** Names the one who hears of changes. Before the first one. */

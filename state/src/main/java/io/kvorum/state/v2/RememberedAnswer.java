@@ -30,7 +30,7 @@ public final class RememberedAnswer {
         KeyError error = Arrays.stream(KeyError.values())
                 .filter(known -> known.code() == message.getError())
                 .findFirst()
-                .orElseThrow(() -> new InvalidProtocolBufferException("no error " + message.getError()));
+                .orElseThrow(() -> new InvalidProtocolBufferException("unknown error code " + message.getError()));
         return new KeyAnswer.Refusal(error, message.getCause(), message.getIndex());
     }
 }

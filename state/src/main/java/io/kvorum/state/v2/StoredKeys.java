@@ -71,7 +71,7 @@ final class StoredKeys implements Replacement {
         }
         TreeMap<String, TreeNode> top = contents.remove(TreeNode.ROOT.number());
         if (!contents.isEmpty()) {
-            throw new StorageCorruptionException("keyspace v2keys lacks a directory that others are in", null);
+            throw new StorageCorruptionException("keyspace v2keys has nodes whose parent directory is missing", null);
         }
         TreeNode root = top == null ? TreeNode.ROOT : TreeNode.ROOT.withChildren(TreePMap.fromSortedMap(top));
         KeyTree tree = new KeyTree(root, progress.getLastNode(), bytes, lifetimes);
@@ -82,7 +82,7 @@ final class StoredKeys implements Replacement {
 
     private static TreeNode node(long number, StoredNode row, TreeMap<String, TreeNode> content) {
         if (content != null && row.hasValue()) {
-            throw new StorageCorruptionException("a file in keyspace v2keys has nodes in it", null);
+            throw new StorageCorruptionException("a node in keyspace v2keys has both a value and children", null);
         }
         TreeNode node = new TreeNode(
                 number,
@@ -106,7 +106,7 @@ final class StoredKeys implements Replacement {
     public void takeOver() {
         if (!nodes.isEmpty()) {
             throw new StorageCorruptionException(
-                    "keyspace v2keys has nodes, but not the row that tells their index", null);
+                    "keyspace v2keys has nodes, but the row that stores their index is missing", null);
         }
         takeOver.accept(state);
     }

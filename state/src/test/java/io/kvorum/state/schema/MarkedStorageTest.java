@@ -56,7 +56,7 @@ final class MarkedStorageTest {
         new MarkedStorage(storage, KINDS).apply(row(NEW));
         assertThatThrownBy(() -> new MarkedStorage(storage, List.of(OLD)))
                 .isInstanceOf(NewerDataException.class)
-                .hasMessage("the storage holds rows of data version 7, which this release does not know");
+                .hasMessage("the storage contains rows of data version 7, which this release does not know");
         assertThatCode(() -> new MarkedStorage(storage, KINDS)).doesNotThrowAnyException();
     }
 

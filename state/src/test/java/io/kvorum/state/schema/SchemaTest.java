@@ -66,7 +66,7 @@ class SchemaTest {
         assertThat(schema.kindOf(EngineRows.CLUSTER, Bytes.utf8("m1234567")).name())
                 .isEqualTo("member");
         assertThatThrownBy(() -> schema.kindOf(EngineRows.CLUSTER, Bytes.utf8("x")))
-                .hasMessageContaining("is of no known kind");
+                .hasMessageContaining("is of an unknown kind");
         assertThat(schema.numbered(5)).map(RowKind::keyspace).contains(EngineRows.LEASES);
         assertThat(schema.numbered(NEW.number())).isEmpty();
     }
@@ -74,12 +74,12 @@ class SchemaTest {
     @Test
     void twoKindsAreNeverTakenForOneAnother() {
         assertThatThrownBy(() -> schema(with(new RowKind(1, "another", EngineRows.FACTS, Bytes.utf8("x"), 9, ""))))
-                .hasMessage("two kinds of rows have the number 1: change of a key, another");
+                .hasMessage("two row kinds have the number 1: change of a key, another");
         assertThatThrownBy(
                         () -> schema(with(new RowKind(99, "another", EngineRows.FACTS, Bytes.utf8("engine"), 9, ""))))
-                .hasMessage("keys of one row may be of two kinds: applied entry, another");
+                .hasMessage("the keys of two row kinds overlap: applied entry, another");
         assertThatThrownBy(() -> new Schema(EngineRows.keyspaces(), List.of()))
-                .hasMessageContaining("nothing says what rows keyspace key has");
+                .hasMessageContaining("no row kind is declared for keyspace key");
     }
 
     @Test
@@ -92,7 +92,7 @@ class SchemaTest {
         assertThatCode(() -> schema.requireAgreed(deletion, release -> false)).doesNotThrowAnyException();
         assertThatCode(() -> schema.requireAgreed(batch, "3.8"::equals)).doesNotThrowAnyException();
         assertThatThrownBy(() -> schema.requireAgreed(batch, release -> false))
-                .hasMessage("a row of kind news was written before all members run release 3.8 or later");
+                .hasMessage("a row of kind news was written before all members were running release 3.8 or later");
     }
 
     private static List<RowKind> with(RowKind further) {

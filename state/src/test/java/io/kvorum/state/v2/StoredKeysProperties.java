@@ -101,12 +101,12 @@ class StoredKeysProperties {
         unfinished.pollLastEntry();
         assertThatThrownBy(() -> world.takeOver(unfinished))
                 .isInstanceOf(StorageCorruptionException.class)
-                .hasMessageContaining("not the row that tells their index");
+                .hasMessageContaining("the row that stores their index is missing");
 
         TreeMap<Bytes, Bytes> withoutDirectory = new TreeMap<>(world.rows);
         withoutDirectory.keySet().removeIf(key -> key.get(0) == 'n' && key.get(8) == 1);
         assertThatThrownBy(() -> world.takeOver(withoutDirectory))
                 .isInstanceOf(StorageCorruptionException.class)
-                .hasMessageContaining("lacks a directory");
+                .hasMessageContaining("parent directory is missing");
     }
 }

@@ -31,13 +31,13 @@ final class BulkLoad {
             endKeyspace();
             if (!keyspaces.contains(keyspace) || target.keyspaces().contains(keyspace)) {
                 throw new IllegalArgumentException(
-                        "rows of keyspace " + keyspace.name() + " are not declared, or come twice");
+                        "keyspace " + keyspace.name() + " was not declared, or its rows appear twice");
             }
             present = keyspace;
             sink = Tree.bulkLoad(target.database(), keyspace);
         }
         if (last != null && last.compareTo(key) >= 0) {
-            throw new IllegalArgumentException("rows are not in order: " + key + " after " + last);
+            throw new IllegalArgumentException("rows are out of order: " + key + " after " + last);
         }
         last = key;
         sink.put(key, value);

@@ -70,7 +70,7 @@ final class Generation {
             return generation;
         } catch (RuntimeException | Error failed) {
             pages.close();
-            throw Damage.of("the head of " + directory.resolve(PageStore.DATA), failed);
+            throw Damage.of("the header of " + directory.resolve(PageStore.DATA), failed);
         }
     }
 
@@ -81,8 +81,9 @@ final class Generation {
             if (present == null) {
                 add(Tree.createOrOpen(database, keyspace));
             } else if (!present.keyspace().equals(keyspace)) {
-                throw new ComponentException("keyspace " + keyspace.name() + " in " + directory + " has the form "
-                        + Tree.storedName(present.keyspace()) + " and not " + Tree.storedName(keyspace));
+                throw new ComponentException("keyspace " + keyspace.name() + " in " + directory + " is stored as "
+                        + Tree.storedName(present.keyspace()) + ", but was declared as "
+                        + Tree.storedName(keyspace));
             }
         }
     }

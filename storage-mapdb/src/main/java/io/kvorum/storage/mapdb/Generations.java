@@ -64,7 +64,7 @@ final class Generations {
             try (Journal journal = new Journal(files.open(file), file.toString())) {
                 if (journal.hasHead() && journal.wasUsed()) {
                     throw new StorageFileDamage(
-                            root.resolve(CURRENT).toString(), 0, "it is missing, but there are rows in " + name);
+                            root.resolve(CURRENT).toString(), 0, "it is missing, but " + name + " contains rows");
                 }
             }
         }

@@ -15,7 +15,7 @@ final class LoadedGeneration implements LoadedRows {
     @Override
     public synchronized void install() {
         if (waiting == null) {
-            throw new IllegalStateException("the rows were installed or thrown away before");
+            throw new IllegalStateException("the rows were already installed or discarded");
         }
         Generation loaded = waiting;
         // Whatever comes of it: it may count already when something fails behind the switch

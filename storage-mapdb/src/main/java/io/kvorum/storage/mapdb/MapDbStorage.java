@@ -73,12 +73,14 @@ final class MapDbStorage implements StorageBackend {
         this.scrub = new Scrub(context.runtime(), rebuildLane, settings.scrubBytesPerSecond(), this::hold);
         this.damages = context.runtime()
                 .metrics()
-                .counter("kvorum_storage_damages_total", "Damaged places that were found in the storage's files.");
+                .counter(
+                        "kvorum_storage_damages_total",
+                        "Number of times that corruption was detected in the storage's files.");
         context.runtime()
                 .metrics()
                 .gauge(
                         "kvorum_storage_journal_bytes",
-                        "Size of the journal that changes of the storage's files go through.",
+                        "Size of the storage's journal, to which changes are written before the data file.",
                         this::journalBytes);
     }
 
@@ -161,7 +163,7 @@ final class MapDbStorage implements StorageBackend {
             }
         } catch (RuntimeException | Error failed) {
             // Part of the batch is in the trees and cannot be taken back
-            throw fail(Damage.of("a row that a batch touches", failed));
+            throw fail(Damage.of("a row written by a batch", failed));
         }
     }
 
@@ -319,7 +321,7 @@ final class MapDbStorage implements StorageBackend {
         }
         if (!rebuildLane.offer(mine)) {
             rebuild.set(null);
-            return CompletableFuture.failedFuture(new IllegalStateException("the lane for rebuilding is full"));
+            return CompletableFuture.failedFuture(new IllegalStateException("the rebuild lane is full"));
         }
         return mine.stage();
     }

@@ -45,8 +45,8 @@ final class MapDbStorageFactory implements StorageFactory {
 
     private static StorageBackend open(StoreFiles files, Config config, StorageContext context) {
         if (context.valueBytesRequired() > MapDbStorage.VALUE_BYTES_MAX) {
-            throw new ComponentException("storage mapdb takes values of up to " + MapDbStorage.VALUE_BYTES_MAX
-                    + " bytes, and " + context.valueBytesRequired() + " are asked for: lower --max-request-bytes");
+            throw new ComponentException("storage mapdb supports values of up to " + MapDbStorage.VALUE_BYTES_MAX
+                    + " bytes, but " + context.valueBytesRequired() + " are required: lower --max-request-bytes");
         }
         try {
             return MapDbStorage.open(files, StorageSettings.of(config), context);

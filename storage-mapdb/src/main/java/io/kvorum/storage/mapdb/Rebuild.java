@@ -44,7 +44,7 @@ final class Rebuild implements Runnable {
             requireWanted();
             rebuild();
         } catch (IOException | RuntimeException | Error failed) {
-            LOG.warn("the store was not rebuilt, it goes on as it is: {}", failed.toString());
+            LOG.warn("failed to rebuild the store; it stays in use unchanged: {}", failed.toString());
             failure = failed;
         }
         try {
@@ -107,7 +107,7 @@ final class Rebuild implements Runnable {
 
     void requireWanted() {
         if (cancelled) {
-            throw new CancellationException("the rebuild is not wanted any more");
+            throw new CancellationException("the rebuild was canceled");
         }
     }
 

@@ -40,11 +40,13 @@ final class Scrub {
         this.pagesPerTurn = bytesPerSecond + Page.SIZE - 1 >>> Page.SHIFT;
         this.present = present;
         this.bytes = runtime.metrics()
-                .counter("kvorum_storage_scrubbed_bytes_total", "Bytes of rows compared with their checksums.");
+                .counter(
+                        "kvorum_storage_scrubbed_bytes_total",
+                        "Bytes of rows verified against their checksums by the background scrub.");
         runtime.metrics()
                 .gauge(
                         "kvorum_storage_scrub_done_ratio",
-                        "How much of the data file the present round of comparing has behind it.",
+                        "Fraction of the data file that the current scrub pass has verified.",
                         () -> done);
     }
 

@@ -42,7 +42,7 @@ public final class KeyForms {
         try {
             return new JcaPEMKeyConverter().getPrivateKey(form(encoded));
         } catch (IOException unknown) {
-            throw new InvalidKeySpecException("Java does not know its kind", unknown);
+            throw new InvalidKeySpecException("Java does not support its key type", unknown);
         }
     }
 
@@ -76,7 +76,7 @@ public final class KeyForms {
                             ? SubjectPublicKeyInfo.getInstance(parts)
                             : new SubjectPublicKeyInfo(RSA, RSAPublicKey.getInstance(parts)));
         } catch (IOException unknown) {
-            throw new InvalidKeySpecException("Java does not know its kind", unknown);
+            throw new InvalidKeySpecException("Java does not support its key type", unknown);
         }
     }
 

@@ -73,8 +73,8 @@ class TlsRulesTest {
                 "C28|tls-min-version=TLS1.3 cipher-suites=TLS_RSA_WITH_AES_128_CBC_SHA|cipher suites cannot be configured when only TLS1.3 is enabled",
                 "C28|cipher-suites=none|unexpected TLS cipher suite \"none\"",
                 "files|cert-file=DIR/no.pem key-file=DIR/server-key.pem|/no.pem does not exist",
-                "files|PAIR trusted-ca-file=DIR/server-key.pem|has no certificate in PEM form",
-                "files|PEERPAIR peer-crl-file=DIR/ca.pem|/ca.pem has no certificate revocation list in PEM form",
+                "files|PAIR trusted-ca-file=DIR/server-key.pem|contains no certificate in PEM format",
+                "files|PEERPAIR peer-crl-file=DIR/ca.pem|/ca.pem contains no certificate revocation list in PEM format",
             })
     void whatDoesNotFitTogetherIsRefused(String rule, String flags, String message) {
         assertThatThrownBy(() -> read(flags))

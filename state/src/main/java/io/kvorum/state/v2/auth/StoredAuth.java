@@ -35,7 +35,7 @@ final class StoredAuth implements Replacement {
                 default -> throw new StorageCorruptionException("unknown row " + key + " in keyspace v2auth", null);
             }
         } catch (InvalidProtocolBufferException damaged) {
-            throw new StorageCorruptionException("a row in keyspace v2auth does not parse", damaged);
+            throw new StorageCorruptionException("cannot parse a row in keyspace v2auth", damaged);
         }
     }
 

@@ -24,20 +24,21 @@ public record StorageSettings(
             64L << 20,
             1L << 20,
             1L << 34,
-            "Size of the journal at which its pages are synced to the data file and it begins anew");
+            "Journal size at which its pages are synced to the data file and the journal is reset");
     public static final ConfigKey<Long> PINNED_BYTES_MAX = ConfigKey.bytes(
             "pinned-bytes-max",
             4L << 30,
             1L << 20,
             1L << 40,
-            "Disk space that one snapshot may hold for pages that were overwritten since; the snapshot is lost beyond it");
+            "Disk space that one snapshot may use to keep pages that were overwritten after it was taken;"
+                    + " a snapshot that needs more is invalidated");
     public static final ConfigKey<Long> UNCOMMITTED_BYTES_MAX = ConfigKey.heapBytes(
             "uncommitted-bytes-max",
             256L << 20,
             16,
             1L << 20,
             1L << 34,
-            "Memory for pages that changed since the last flush; beyond it they are committed without being asked");
+            "Memory for pages changed since the last flush; when it is full, they are committed early");
 
     public static final ConfigKey<Long> PAGE_CACHE_BYTES = ConfigKey.heapBytes(
             "page-cache-bytes",
@@ -45,13 +46,14 @@ public record StorageSettings(
             16,
             1L << 20,
             1L << 36,
-            "Memory for pages of the data file that were read and compared with their checksums");
+            "Size of the cache for pages that were read from the data file and verified against their checksums");
     public static final ConfigKey<Long> SCRUB_BYTES_PER_SECOND = ConfigKey.bytes(
             "scrub-bytes-per-second",
             4L << 20,
             0,
             1L << 30,
-            "How much of the data file is read in the background to find damage that nobody meets; 0 for none");
+            "Rate at which a background scrub reads the data file to detect corruption in rarely read"
+                    + " pages; 0 disables it");
 
     public static final List<ConfigKey<?>> KEYS =
             List.of(JOURNAL_BYTES, PINNED_BYTES_MAX, UNCOMMITTED_BYTES_MAX, PAGE_CACHE_BYTES, SCRUB_BYTES_PER_SECOND);

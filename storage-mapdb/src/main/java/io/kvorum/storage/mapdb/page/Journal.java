@@ -174,7 +174,7 @@ public final class Journal implements AutoCloseable {
      */
     void open() throws IOException {
         if (!hasHead()) {
-            throw new StorageFileDamage(name, 0, "no head of a journal is whole");
+            throw new StorageFileDamage(name, 0, "the journal has no intact header");
         }
     }
 
@@ -252,7 +252,7 @@ public final class Journal implements AutoCloseable {
                     JournalRecord found = JournalRecord.head(buffer, salt);
                     if (found != null && found.epoch() == epoch && found.sequence() > sequence + 1) {
                         throw new StorageFileDamage(
-                                name, position, "a commit record is damaged, a later one is at " + (at + i));
+                                name, position, "a commit record is damaged, but a later one exists at " + (at + i));
                     }
                 }
             }

@@ -112,7 +112,7 @@ public final class PageReader {
     StorageCorruptionException damaged(long number) {
         StorageCorruptionException damage = new StorageCorruptionException(
                 "file " + name + " is damaged at position " + (number << Page.SHIFT) + ": page " + number
-                        + " does not have its checksum",
+                        + " does not match its checksum",
                 null);
         onDamage.accept(damage);
         return damage;

@@ -65,7 +65,7 @@ public final class Pin {
         }
         try {
             if ((sidePages + 1L) * Page.SIZE > bytesMax) {
-                throw new IOException("a snapshot held more than " + bytesMax + " bytes");
+                throw new IOException("the snapshot needed more than " + bytesMax + " bytes for overwritten pages");
             }
             Page older = newer.notAfter(epoch);
             keep(newer.number, older == null ? inFile(newer.number) : older.bytes);
@@ -130,7 +130,7 @@ public final class Pin {
         }
         byte[] page = side.copyPage((int) place - 1);
         if (page == null || !PageChecksum.isOf(page, (int) (place >>> Integer.SIZE))) {
-            broken = new IOException("what it held beside the store is damaged");
+            broken = new IOException("its copy of an overwritten page is damaged");
             requireWhole();
         }
         return page;
@@ -146,7 +146,7 @@ public final class Pin {
             throw new StorageException("the snapshot is closed", null);
         }
         if (broken != null) {
-            throw new StorageException("the snapshot is lost: " + broken.getMessage(), broken);
+            throw new StorageException("the snapshot is no longer valid: " + broken.getMessage(), broken);
         }
     }
 

@@ -80,7 +80,7 @@ public final class PinnedVolume extends PagedVolume {
     public void sync() {}
 
     private static UnsupportedOperationException readOnly() {
-        return new UnsupportedOperationException("a snapshot is for reading");
+        return new UnsupportedOperationException("a snapshot is read-only");
     }
 
     private record CachedPage(long number, byte[] bytes) {}

@@ -128,7 +128,7 @@ public final class Tree {
                 return advance();
             } catch (RuntimeException | Error failed) {
                 check.run();
-                throw Damage.of("a row behind " + key, failed);
+                throw Damage.of("a row after " + key, failed);
             }
         }
 

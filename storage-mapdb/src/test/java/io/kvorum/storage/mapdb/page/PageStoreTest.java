@@ -142,7 +142,7 @@ final class PageStoreTest {
             PinnedVolume pinned = new PinnedVolume(pin);
             assertThatThrownBy(() -> pinned.getLong(0))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("snapshot is lost");
+                    .hasMessageContaining("snapshot is no longer valid");
             assertThat(volume.getLong(0)).isEqualTo(2);
             assertThat(damages).isEmpty();
         }

@@ -130,8 +130,8 @@ class PeerTlsTest {
                 .endsWith("the TLS handshake failed: certificate \"CN=member 2\" issued by \"CN=other\":"
                         + " signed by an unknown authority");
         assertThat(failureOfCall(stranger, urls[0]))
-                .endsWith("the TLS handshake failed: the other side refused certificate \"CN=member 2\" issued by"
-                        + " \"CN=other\": it does not trust the authority that issued it (alert unknown_ca)");
+                .endsWith("the TLS handshake failed: the other side rejected certificate \"CN=member 2\" issued by"
+                        + " \"CN=other\": it does not trust the CA that issued it (alert unknown_ca)");
     }
 
     private static String failureOfCall(TestMember from, String url) {

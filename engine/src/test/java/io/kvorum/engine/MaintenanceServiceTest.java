@@ -63,7 +63,7 @@ class MaintenanceServiceTest {
         Maintenance maintenance = world.node(3).service(Maintenance.class);
         assertThatThrownBy(() -> world.call(maintenance::defragment, DefragmentRequest.getDefaultInstance()))
                 .isInstanceOf(KvorumException.class)
-                .hasMessageContaining("has failed before");
+                .hasMessageContaining("is unusable after an earlier failure");
     }
 
     @Test

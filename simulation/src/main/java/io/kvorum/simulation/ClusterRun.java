@@ -83,7 +83,7 @@ public final class ClusterRun {
                 new MajorityLoss(fleet, recorder::majorityIsLost, this::goOnWith));
         plan = given == null ? drawPlan() : given;
         boolean withUsers = settings.users().orElse(simulation.random("users").nextInt(USERS_ONE_IN) == 0);
-        trace.say(withUsers ? "users will be switched on" : "users stay off");
+        trace.say(withUsers ? "authentication will be enabled" : "authentication stays disabled");
         population = new Population(simulation, fleet, settings.clientPauseMilliseconds(), withUsers, trace);
         operator = new SimulatedOperator(
                 simulation,
@@ -150,7 +150,7 @@ public final class ClusterRun {
     private void goOnWith(SimulatedNode survivor) {
         List<TrueChange> before = recorder.states().changes();
         long revision = recorder.goOnWith(survivor.id(), shared.keepEntries());
-        trace.say(survivor.id() + " goes on alone; it must have everything up to revision " + revision);
+        trace.say(survivor.id() + " continues alone; it must have everything up to revision " + revision);
         population.goOnAfter(revision, before, violations);
         operator.rebuild();
     }
@@ -169,7 +169,7 @@ public final class ClusterRun {
                 healAndJudge();
             }
         } catch (RuntimeException failure) {
-            violations.add("the run broke: " + failure);
+            violations.add("the run failed with an exception: " + failure);
             for (StackTraceElement element : failure.getStackTrace()) {
                 trace.say("  at " + element);
             }
@@ -190,7 +190,7 @@ public final class ClusterRun {
     }
 
     private void healAndJudge() {
-        trace.say("everything heals");
+        trace.say("healing all faults");
         operator.stop();
         operator.reconcile(recorder.committed());
         faults.heal();
@@ -229,7 +229,7 @@ public final class ClusterRun {
             fleet.nodes().stream()
                     .filter(node -> !isRemoved(node) && !node.isServing())
                     .forEach(node -> violations.add("liveness: member " + node.id() + " did not serve within "
-                            + HEALING_LIMIT.toSeconds() + " s after everything was healed"));
+                            + HEALING_LIMIT.toSeconds() + " s after all faults were healed"));
         }
     }
 
@@ -253,8 +253,7 @@ public final class ClusterRun {
             recorder.look(node.id(), node.consensus());
             boolean amongThemselves = coverage.of("intruders") == 0;
             if (amongThemselves && life.metrics().count("kvorum_raft_messages_refused_total") > 0) {
-                violations.add(
-                        "member " + node.id() + " takes a message of another member for one that no member sends");
+                violations.add("member " + node.id() + " rejected a message from another member as invalid");
             }
         }
     }
@@ -279,7 +278,7 @@ public final class ClusterRun {
         @Override
         public void installed(MemberId member) {
             coverage.count("snapshot installs");
-            trace.say(member + " took over a snapshot");
+            trace.say(member + " installed a snapshot");
         }
     }
 
@@ -310,7 +309,7 @@ public final class ClusterRun {
             coverage.count("halts");
             trace.say(member + " halts: " + reason + (cause == null ? "" : ": " + cause));
             if (!isRemoved(fleet.find(member)) && !FaultInjector.isExcused(cause)) {
-                violations.add("member " + member + " halted without a fault of its disk: " + reason + ": " + cause);
+                violations.add("member " + member + " halted without a disk fault: " + reason + ": " + cause);
                 for (Throwable why = cause; why != null; why = why.getCause()) {
                     for (StackTraceElement element : why.getStackTrace()) {
                         trace.say("  at " + element);

@@ -138,7 +138,7 @@ final class FaultInjector {
         if (survivor == null) {
             return false;
         }
-        trace.say("all members are lost but " + survivor.id() + ", which is to go on alone");
+        trace.say("all members are lost except " + survivor.id() + ", which will continue alone");
         simulation.after(fault.down(), () -> startIfDown(survivor));
         return true;
     }

@@ -61,14 +61,14 @@ final class Judgement {
         // A learner takes no puts.
         SimulatedNode node = voter();
         if (!node.isServing()) {
-            violations.add("liveness: member " + node.id() + " does not serve although everything was healed");
+            violations.add("liveness: member " + node.id() + " does not serve although all faults were healed");
             return;
         }
         users.root().call(node, put, Reply.of(answer -> written[0] = true, refusal -> failure[0] = refusal.text()));
         if (!simulation.runUntil(() -> written[0], PROGRESS_LIMIT)) {
-            String answer = failure[0] == null ? "no answer" : failure[0];
+            String answer = failure[0] == null ? "no response" : failure[0];
             violations.add("liveness: a put through member " + node.id()
-                    + " did not come through although everything was healed: " + answer + membersNow());
+                    + " did not succeed although all faults were healed: " + answer + membersNow());
         }
     }
 
@@ -83,7 +83,10 @@ final class Judgement {
     private String membersNow() {
         StringBuilder text = new StringBuilder();
         for (SimulatedNode node : nodes) {
-            text.append("; member ").append(node.id()).append(" in life ").append(node.lives());
+            text.append("; member ")
+                    .append(node.id())
+                    .append(" in incarnation ")
+                    .append(node.lives());
             if (!node.isAlive()) {
                 text.append(" is down");
                 continue;
@@ -118,7 +121,7 @@ final class Judgement {
                 simulation.runUntil(() -> leads(heir), TRANSFER_PATIENCE);
             }
             if (!leads(heir)) {
-                violations.add("liveness: leadership could not be handed to member " + voter + membersNow());
+                violations.add("liveness: leadership could not be transferred to member " + voter + membersNow());
                 return;
             }
         }
@@ -192,8 +195,8 @@ final class Judgement {
             long different = rows.entrySet().stream()
                     .filter(row -> !row.getValue().equals(first.get(row.getKey())))
                     .count();
-            violations.add("states differ: member " + node.id() + " has " + rows.size() + " rows of which " + different
-                    + " are not those of member " + nodes.get(0).id() + ", at commit index "
+            violations.add("states differ: member " + node.id() + " has " + rows.size() + " rows, of which "
+                    + different + " differ from those of member " + nodes.get(0).id() + ", at commit index "
                     + node.consensus().status().commitIndex() + " of "
                     + recorder.committed().lastIndex());
         }

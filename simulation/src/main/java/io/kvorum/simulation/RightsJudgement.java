@@ -65,8 +65,8 @@ final class RightsJudgement {
         Outcome outcome = new Outcome();
         simulation.runUntil(() -> outcome.isKnown(user, request), PATIENCE);
         if (outcome.answered != allowed) {
-            violations.add(user.name() + (allowed ? " may " : " may not ") + need + " " + key + ", but was told: "
-                    + (outcome.answered ? "an answer" : String.valueOf(outcome.refusal)));
+            violations.add(user.name() + (allowed ? " may " : " may not ") + need + " " + key + ", but got: "
+                    + (outcome.answered ? "a successful response" : String.valueOf(outcome.refusal)));
         }
     }
 

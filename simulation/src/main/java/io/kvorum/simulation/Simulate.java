@@ -27,9 +27,9 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         abbreviateSynopsis = true,
-        description = "Runs simulated clusters under faults, seed after seed.",
+        description = "Runs simulated clusters with injected faults, one run per seed.",
         exitCodeListHeading = "Exit status:%n",
-        exitCodeList = {"0: nothing was wrong", "1: a seed failed", "2: the options are wrong"})
+        exitCodeList = {"0: all seeds passed", "1: a seed failed", "2: invalid options"})
 public final class Simulate implements Callable<Integer> {
     private static final int MINIMISING_RUNS_MAX = 200;
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
@@ -123,7 +123,7 @@ public final class Simulate implements Callable<Integer> {
         ClusterRun.Result again = new ClusterRun(seed, settings, smallest).run();
         return String.format(
                 Locale.ROOT,
-                "seed %d with %d members failed:%n%s%n%d of its %d faults are enough:%n%s%s%n%s%n",
+                "seed %d with %d members failed:%n%s%n%d of its %d faults reproduce the failure:%n%s%s%n%s%n",
                 seed,
                 settings.members(),
                 String.join("\n", result.violations()),

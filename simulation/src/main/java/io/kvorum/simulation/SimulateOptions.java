@@ -17,43 +17,44 @@ final class SimulateOptions {
             names = "--members",
             paramLabel = "1..7",
             converter = ClusterSize.class,
-            description = "Members of each cluster; without it 1 to 7 in turn, most often 3 and 5.")
+            description = "Number of members per cluster (default: 1 to 7 in turn, most often 3 and 5).")
     private Integer members;
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
             converter = AtLeastOne.class,
-            description = "Runs at most (" + SEEDS + ", or without end with one of the next two).")
+            description =
+                    "Maximum number of runs (default: " + SEEDS + ", or unlimited with --hours or --cluster-hours).")
     private Long seeds;
 
-    @Option(names = "--hours", description = "Hours of real time at most.")
+    @Option(names = "--hours", description = "Time limit, in hours of real time.")
     private double hours;
 
-    @Option(names = "--cluster-hours", paramLabel = "HOURS", description = "Hours of virtual time at most.")
+    @Option(names = "--cluster-hours", paramLabel = "HOURS", description = "Time limit, in hours of virtual time.")
     private double clusterHours;
 
-    @Option(names = "--base-seed", paramLabel = "N", description = "The first seed; without it the clock gives it.")
+    @Option(names = "--base-seed", paramLabel = "N", description = "First seed (default: the current time).")
     private long baseSeed = System.currentTimeMillis();
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
             converter = AtLeastOne.class,
-            description = "Runs side by side, each in one thread (default: ${DEFAULT-VALUE}).")
+            description = "Number of parallel runs, one thread each (default: ${DEFAULT-VALUE}).")
     private Long jobs = 1L;
 
     @Option(
             names = "--failures",
             paramLabel = "N",
             converter = AtLeastOne.class,
-            description = "Failing seeds until it ends (default: ${DEFAULT-VALUE}).")
+            description = "Number of failing seeds after which to stop (default: ${DEFAULT-VALUE}).")
     private Long failures = 1L;
 
     @Option(
             names = "--run-seconds",
             paramLabel = "S",
-            description = "Virtual seconds with faults per run (default: ${DEFAULT-VALUE}).")
+            description = "Virtual seconds per run during which faults are injected (default: ${DEFAULT-VALUE}).")
     private long runSeconds = 15;
 
     @Option(
@@ -65,14 +66,14 @@ final class SimulateOptions {
     @Option(
             names = "--client-pause-ms",
             paramLabel = "MS",
-            description = "Longest virtual pause of a client between two calls (default: ${DEFAULT-VALUE}).")
+            description = "Maximum virtual pause between two requests of a client (default: ${DEFAULT-VALUE}).")
     private int clientPauseMilliseconds = 60;
 
     @Option(
             names = "--users",
             arity = "1",
             paramLabel = "true|false",
-            description = "Whether users are switched on meanwhile; without it in one run of four.")
+            description = "Whether authentication is enabled during a run (default: in one run out of four).")
     private Boolean users;
 
     @Option(
@@ -153,7 +154,7 @@ final class SimulateOptions {
                 return (Parts) ((Supplier<?>) supplier).get();
             } catch (ReflectiveOperationException | ClassCastException failure) {
                 Throwable cause = failure instanceof InvocationTargetException ? failure.getCause() : failure;
-                throw new TypeConversionException(className + " supplies no parts: " + cause);
+                throw new TypeConversionException(className + " does not supply Parts: " + cause);
             }
         }
     }

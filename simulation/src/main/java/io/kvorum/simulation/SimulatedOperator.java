@@ -99,7 +99,7 @@ final class SimulatedOperator {
         Membership membership = committed.membership();
         for (io.kvorum.spi.consensus.Member member : membership.members()) {
             if (fleet.find(member.id()) == null) {
-                trace.say("a process for the new member " + member);
+                trace.say("starting a process for the new member " + member);
                 births.join(member, membership);
             }
             moveIfElsewhere(member.id(), member.peerUrls());
@@ -135,7 +135,7 @@ final class SimulatedOperator {
 
     /** A removed member's process is stopped, but not at once. */
     private void retire(SimulatedNode node) {
-        trace.say(node.id() + " was removed and is going to be stopped");
+        trace.say(node.id() + " was removed and will be stopped");
         fleet.retire(node);
         simulation.after(Duration.ofMillis(random.nextInt(3_000)), () -> {
             if (node.isAlive()) {
@@ -169,7 +169,7 @@ final class SimulatedOperator {
         for (Member member : members) {
             if (fleet.find(new MemberId(member.getID())) == null) {
                 coverage.count("members that joined");
-                trace.say("a process for the new member " + toMember(member));
+                trace.say("starting a process for the new member " + toMember(member));
                 births.join(toMember(member), known);
             }
             moveIfElsewhere(new MemberId(member.getID()), member.getPeerURLsList());

@@ -27,7 +27,7 @@ public record SimulationSettings(
     public SimulationSettings {
         parts = List.copyOf(parts);
         if (members < 1 || members > 7) {
-            throw new IllegalArgumentException("a cluster has 1 to 7 members, not " + members);
+            throw new IllegalArgumentException("a cluster must have 1 to 7 members, not " + members);
         }
     }
 

@@ -22,7 +22,7 @@ public final class Await {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("waited " + seconds + " s in vain for " + what);
+                throw new AssertionError("timed out after " + seconds + " s waiting for " + what);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
@@ -38,7 +38,7 @@ public final class Await {
             }
             throw new AssertionError("stage failed", e.getCause());
         } catch (InterruptedException | TimeoutException e) {
-            throw new AssertionError("stage does not complete", e);
+            throw new AssertionError("timed out waiting for the stage to complete", e);
         }
     }
 

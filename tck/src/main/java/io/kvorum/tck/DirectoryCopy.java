@@ -26,7 +26,7 @@ public final class DirectoryCopy {
                 return copy;
             } catch (NoSuchFileException vanished) {
                 if (attempt == ATTEMPTS_MAX) {
-                    throw new UncheckedIOException(directory + " does not keep still", vanished);
+                    throw new UncheckedIOException("cannot copy " + directory + ": its files keep changing", vanished);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot copy " + directory, e);

@@ -41,8 +41,9 @@ public record FixedConsensusContext(
     @Override
     public Path directory() {
         if (directory == null) {
-            throw new IllegalStateException("no directory here: an algorithm that keeps files of its own is tested on"
-                    + " real ones, by RealTimeConsensusContract");
+            throw new IllegalStateException(
+                    "this test provides no directory: test an algorithm that keeps its own files with"
+                            + " RealTimeConsensusContract, which uses real files");
         }
         return directory;
     }

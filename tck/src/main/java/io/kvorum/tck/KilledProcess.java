@@ -54,7 +54,8 @@ public final class KilledProcess {
             for (int i = 0; i <= STEPS; i++) {
                 String line = lines.readLine();
                 if (line == null) {
-                    throw new AssertionError("the other process ended by itself: " + Files.readString(errors));
+                    throw new AssertionError(
+                            "the child process exited before it was killed: " + Files.readString(errors));
                 }
                 said = Long.parseLong(line);
                 step = System.nanoTime() - before;

@@ -149,7 +149,7 @@ public final class SimulatedAdministrator {
         if (on != nowOn) {
             on = nowOn;
             switchings++;
-            trace.accept("users are switched " + (on ? "on" : "off"));
+            trace.accept("authentication is " + (on ? "enabled" : "disabled"));
         }
     }
 

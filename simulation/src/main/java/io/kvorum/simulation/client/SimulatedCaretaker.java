@@ -123,7 +123,7 @@ public final class SimulatedCaretaker extends SimulatedVisitor {
         if (known != null) {
             comparisons++;
             if (known.getHash() != answer.getHash()) {
-                violations.add("histories differ by their hashes: " + known + " and " + answer);
+                violations.add("history hashes differ: " + known + " and " + answer);
             }
         }
     }
@@ -151,7 +151,7 @@ public final class SimulatedCaretaker extends SimulatedVisitor {
             byte[] all = content.toByteArray();
             int end = Math.max(0, all.length - DIGEST_BYTES);
             if (!Arrays.equals(digest(Arrays.copyOf(all, end)), Arrays.copyOfRange(all, end, all.length))) {
-                violations.add("a backup of " + all.length + " bytes does not have the digest that it names");
+                violations.add("a backup of " + all.length + " bytes does not match its checksum");
             }
         }
 

@@ -63,8 +63,8 @@ public final class SimulatedOldClient extends SimulatedVisitor {
         if (random.nextInt(4) == 0) {
             keys.read(context(), new KeysV2.Read(QUEUE, true, true), answered(answer -> {
                 if (answer.index() < before) {
-                    violations.add("a quorum read of v2 saw index " + answer.index() + ", after " + before
-                            + " was acknowledged");
+                    violations.add(
+                            "a v2 quorum read saw index " + answer.index() + " after " + before + " was acknowledged");
                 }
             }));
             return;
@@ -86,10 +86,10 @@ public final class SimulatedOldClient extends SimulatedVisitor {
 
     private void take(long place, long before) {
         if (place <= before) {
-            violations.add("place " + place + " of v2 was given after " + before + " was acknowledged");
+            violations.add("v2 queue position " + place + " was assigned after " + before + " was acknowledged");
         }
         if (!places.add(place)) {
-            violations.add("place " + place + " of v2 was given twice");
+            violations.add("v2 queue position " + place + " was assigned twice");
         }
         newest = Math.max(newest, place);
     }

@@ -228,7 +228,7 @@ public final class SimulatedWatcher {
             for (Event event : events) {
                 long revision = event.getKv().getModRevision();
                 if (event == events.get(0) && !fragmented && revision <= lastRevision) {
-                    violations.add("revision " + revision + " came in two pieces or again");
+                    violations.add("revision " + revision + " was split across two responses, or delivered twice");
                 }
                 lastRevision = revision;
                 seen.add(new Seen.Change(new TrueChange(

@@ -66,7 +66,7 @@ public final class AccessRules {
                 }
             }
         } catch (InvalidProtocolBufferException damaged) {
-            throw new IllegalStateException("a row of users does not parse", damaged);
+            throw new IllegalStateException("cannot parse a row of the authentication store", damaged);
         }
     }
 

@@ -55,12 +55,12 @@ public final class HistoryCheck {
         checkDensity();
         refused.forEach((value, failure) -> {
             if (byValue.containsKey(value)) {
-                violations.add("value " + value + " was written although its client was told: " + failure);
+                violations.add("value " + value + " was written although its client got the error: " + failure);
             }
         });
         for (String value : byValue.keySet()) {
             if (!attempted.contains(value)) {
-                violations.add("value " + value + " was never asked for");
+                violations.add("value " + value + " is in the history, but no client tried to write it");
             }
         }
         observations.forEach(this::checkOne);
@@ -127,7 +127,7 @@ public final class HistoryCheck {
             TrueChange state = stateAt(swapped.key(), swapped.revision());
             long modRevision = state == null || state.value() == null ? 0 : state.revision();
             if (modRevision == swapped.expected() || byValue.containsKey(swapped.value())) {
-                violations.add(swapped + " failed although it should not, or wrote although it failed");
+                violations.add(swapped + " failed although its comparison held, or wrote although it failed");
             }
         }
     }
@@ -135,7 +135,7 @@ public final class HistoryCheck {
     private void requireWrite(String value, String key, long revision, Observation observation) {
         TrueChange change = byValue.get(value);
         if (change == null) {
-            violations.add(observation + " was acknowledged and is lost");
+            violations.add(observation + " was acknowledged but is lost");
         } else if (change.revision() != revision || !change.key().equals(key)) {
             violations.add(observation + " but the history says " + change);
         }
@@ -161,7 +161,7 @@ public final class HistoryCheck {
                 }
             }
             if (observation.revision() < highest) {
-                violations.add(observation + " came after " + of + " and went back in time");
+                violations.add(observation + " came after " + of + " but saw an older revision");
             }
         }
     }

@@ -30,8 +30,8 @@ public final class Hold {
             Hold before = inTurn.get(i - 1);
             Hold next = inTurn.get(i);
             if (next.begin < before.end) {
-                violations.add("two had the " + what + " at the same time: one until " + before.end
-                        + " ns, the other one from " + next.begin + " ns on");
+                violations.add("two clients held the " + what + " at the same time: one until " + before.end
+                        + " ns, the other from " + next.begin + " ns");
             }
         }
         return violations;

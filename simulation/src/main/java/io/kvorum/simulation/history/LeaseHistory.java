@@ -40,15 +40,14 @@ public record LeaseHistory(String key, long lifetimeNanoseconds, List<Long> rene
             }
         }
         if (deletedAt == 0) {
-            violations.add("the lease of " + key + " was not renewed for long and never expired");
+            violations.add("the lease of " + key + " was not renewed for a long time but never expired");
             return violations;
         }
         for (long renewed : renewedAt) {
             long earliest = earliestEnd(renewed, lifetimeNanoseconds);
             if (renewed < deletedAt && deletedAt < earliest) {
-                violations.add("the lease of " + key + " was renewed for "
-                        + lifetimeNanoseconds / 1_000_000 + " ms and expired after "
-                        + (deletedAt - renewed) / 1_000_000 + " ms");
+                violations.add("the lease of " + key + " was renewed for " + lifetimeNanoseconds / 1_000_000
+                        + " ms but expired after " + (deletedAt - renewed) / 1_000_000 + " ms");
             }
         }
         return violations;

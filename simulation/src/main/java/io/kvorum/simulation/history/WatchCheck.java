@@ -43,7 +43,7 @@ public final class WatchCheck {
             } else if (one instanceof Seen.Bookmark bookmark
                     && next < truth.size()
                     && truth.get(next).revision() <= bookmark.revision()) {
-                violations.add("a watcher was told that it has all up to revision " + bookmark.revision()
+                violations.add("a watcher got a progress notification for revision " + bookmark.revision()
                         + " before it saw " + truth.get(next));
                 return violations;
             }

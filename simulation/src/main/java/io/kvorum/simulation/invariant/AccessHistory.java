@@ -114,7 +114,8 @@ public final class AccessHistory {
             String user = change.value() == null ? null : writers.get(change.value());
             List<AccessRules> rules = byRevision.getOrDefault(change.revision(), List.of(AccessRules.NONE));
             if (user != null && rules.stream().noneMatch(one -> one.allow(user, Permission.Type.WRITE, change.key()))) {
-                violations.add(change + " was written by " + user + ", who might not write this key then");
+                violations.add(
+                        change + " was written by " + user + ", who had no write permission for this key at that time");
             }
         }
         return violations;
@@ -125,7 +126,7 @@ public final class AccessHistory {
         List<String> violations = new ArrayList<>();
         for (Access access : accesses) {
             if (everEnabled && !wasAllowed(access)) {
-                violations.add(access + " was against all rules that the member had meanwhile");
+                violations.add(access + " was not allowed by any permissions that the member had during the request");
             }
         }
         return violations;

@@ -102,7 +102,8 @@ final class LogHistory {
                 || content.previousTerm() == UNKNOWN;
         if (known.hash() != content.hash() || !samePrevious) {
             violations.add("log matching: member " + member + " wrote entry " + place.index() + " of term "
-                    + place.term() + " with another " + (samePrevious ? "content" : "predecessor") + " than before");
+                    + place.term() + " with a different " + (samePrevious ? "content" : "predecessor")
+                    + " than before");
         }
     }
 

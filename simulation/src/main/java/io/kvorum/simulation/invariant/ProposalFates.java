@@ -34,7 +34,8 @@ final class ProposalFates {
         refused.forEach((command, failure) -> {
             Long index = committed.indexOf(command);
             if (index != null) {
-                violations.add("a proposal failed for certain as " + failure + " and is entry " + index + " (CON-4)");
+                violations.add("a proposal was reported as definitely failed (" + failure + ") but became entry "
+                        + index + " (CON-4)");
             }
         });
     }

@@ -29,7 +29,7 @@ public record FixedClientContext(
                 try {
                     closeable.close();
                 } catch (Exception failure) {
-                    throw new IllegalStateException("a shared instance does not close: " + instance, failure);
+                    throw new IllegalStateException("failed to close a shared instance: " + instance, failure);
                 }
             }
         }

@@ -21,7 +21,8 @@ public final class AppliedHistory {
         if (entry.index() <= known) {
             CommittedEntry first = entries.get((int) entry.index() - 1);
             if (!first.equals(entry)) {
-                violations.add("CON-1: member " + member + " applies " + entry + ", another applied " + first);
+                violations.add(
+                        "CON-1: member " + member + " applied " + entry + ", but another member applied " + first);
             }
         } else if (entry.index() == known + 1) {
             entries.add(entry);
@@ -29,7 +30,7 @@ public final class AppliedHistory {
                 violations.add("CON-9: committed twice: " + command.payload().toUtf8());
             }
         } else {
-            violations.add("CON-2: member " + member + " applies " + entry + " after " + known);
+            violations.add("CON-2: member " + member + " applied " + entry + " after " + known);
         }
     }
 

@@ -110,7 +110,7 @@ public final class ConsensusCluster {
     }
 
     public ClusterMember awaitLeaderOtherThan(ClusterMember old) {
-        await(() -> leader().filter(member -> member != old).isPresent(), "for another leader than " + old);
+        await(() -> leader().filter(member -> member != old).isPresent(), "for a leader other than " + old);
         return leader().orElseThrow();
     }
 
@@ -150,8 +150,8 @@ public final class ConsensusCluster {
     /** Lets the world go on until the condition holds. */
     public void await(BooleanSupplier condition, String what) {
         if (!simulation.runUntil(condition, PATIENCE)) {
-            throw new AssertionError(
-                    "waited " + PATIENCE + " of virtual time in vain " + what + " (seed " + simulation.seed() + ")");
+            throw new AssertionError("timed out after " + PATIENCE + " of virtual time waiting " + what + " (seed "
+                    + simulation.seed() + ")");
         }
     }
 

@@ -96,7 +96,7 @@ public final class DurableMachine implements ReplicatedStateMachine {
     public CompletionStage<Long> makeDurable() {
         requireLane("makeDurable");
         if (becomingDurable) {
-            history.violation("member " + member + ": makeDurable while another call of it was in flight");
+            history.violation("member " + member + ": makeDurable was called while another call of it was in progress");
         }
         becomingDurable = true;
         MachineState state = new MachineState(applied, commands);
@@ -141,8 +141,8 @@ public final class DurableMachine implements ReplicatedStateMachine {
     private void replace(MachineState state) {
         requireLane("install");
         if (state.applied().index() <= applied.index()) {
-            history.violation(
-                    "member " + member + ": a snapshot of " + state.applied() + " was taken over at " + applied);
+            history.violation("member " + member + ": a snapshot at " + state.applied()
+                    + " was installed although it had already applied " + applied);
         }
         applied = state.applied();
         commands.clear();
@@ -164,7 +164,8 @@ public final class DurableMachine implements ReplicatedStateMachine {
 
     private void requireLane(String call) {
         if (!lane.isCurrent()) {
-            history.violation("CON-7: " + call + " of member " + member + " outside the machine's lane");
+            history.violation(
+                    "CON-7: " + call + " of member " + member + " was called outside the state machine's lane");
         }
     }
 

@@ -72,7 +72,7 @@ final class ReceivedSnapshot implements SnapshotSink {
     public CompletionStage<Void> install() {
         requireOpen();
         if (!sealed) {
-            throw new IllegalStateException("only a sealed snapshot is taken over");
+            throw new IllegalStateException("only a sealed snapshot can be installed");
         }
         replace.accept(MachineState.decode(content.toByteArray()));
         over = true;
@@ -87,7 +87,7 @@ final class ReceivedSnapshot implements SnapshotSink {
 
     private void requireOpen() {
         if (over) {
-            throw new IllegalStateException("the snapshot was given up");
+            throw new IllegalStateException("the snapshot was aborted");
         }
     }
 }

@@ -37,7 +37,7 @@ public abstract class RealTimeConsensusContract extends SingleVoterContract {
 
     /** Whatever a test waits for has a limit of its own; this one is for calls of the algorithm that do not return. */
     TimeLimit timeLimit() {
-        return new TimeLimit(180, 90, "A call of the algorithm does not return.");
+        return new TimeLimit(180, 90, "A call to the algorithm did not return.");
     }
 
     @Override

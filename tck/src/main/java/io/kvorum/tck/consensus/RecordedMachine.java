@@ -53,7 +53,7 @@ final class RecordedMachine implements ReplicatedStateMachine {
     @Override
     public synchronized AppliedState applied() {
         if (started && !lane.isCurrent()) {
-            violations.add("CON-7: applied outside the machine's lane");
+            violations.add("CON-7: apply was called outside the state machine's lane");
         }
         return applied;
     }
@@ -123,10 +123,10 @@ final class RecordedMachine implements ReplicatedStateMachine {
 
     private void enter(String call) {
         if (!lane.isCurrent()) {
-            violations.add("CON-7: " + call + " outside the machine's lane");
+            violations.add("CON-7: " + call + " was called outside the state machine's lane");
         }
         if (inside) {
-            violations.add("CON-7: " + call + " inside another call");
+            violations.add("CON-7: " + call + " was called inside another call");
         }
         inside = true;
     }

@@ -63,8 +63,9 @@ final class SimulatedMember extends SingleMember {
     @Override
     void await(BooleanSupplier condition, String what) {
         if (!simulation.runUntil(condition, PATIENCE)) {
-            throw new AssertionError("waited " + PATIENCE + " of virtual time in vain " + what + " (seed "
-                    + simulation.seed() + "). What other threads do takes no virtual time: " + TimeLimit.OWN_THREADS);
+            throw new AssertionError("timed out after " + PATIENCE + " of virtual time waiting " + what + " (seed "
+                    + simulation.seed() + "). Virtual time does not wait for other threads: "
+                    + TimeLimit.OWN_THREADS);
         }
     }
 

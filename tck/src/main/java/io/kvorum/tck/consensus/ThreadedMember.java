@@ -92,10 +92,11 @@ final class ThreadedMember extends SingleMember {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (isHalted() && !condition.getAsBoolean()) {
-                throw new AssertionError("waited " + what + ", but the node was halted: " + runtime.haltReason());
+                throw new AssertionError(
+                        "the node halted while the test was waiting " + what + ": " + runtime.haltReason());
             }
             if (System.nanoTime() - start > PATIENCE.toNanos()) {
-                throw new AssertionError("waited " + PATIENCE + " in vain " + what);
+                throw new AssertionError("timed out after " + PATIENCE + " waiting " + what);
             }
             LockSupport.parkNanos(LOOK_EVERY_NANOSECONDS);
         }
@@ -111,8 +112,8 @@ final class ThreadedMember extends SingleMember {
         Lane lane = machine().lane();
         for (int round = 0; round < 3; round++) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            await(() -> lane.offer(() -> done.complete(null)), "for room in the machine's lane");
-            await(done::isDone, "for the machine's lane");
+            await(() -> lane.offer(() -> done.complete(null)), "for room in the state machine's lane");
+            await(done::isDone, "for the state machine's lane");
         }
     }
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  */
 final class TimeLimit implements BeforeEachCallback, InvocationInterceptor, AfterEachCallback {
     static final String OWN_THREADS =
-            "an algorithm with threads of its own, or with a library that has some, cannot run"
-                    + " in simulation, and is tested by RealTimeConsensusContract";
+            "an algorithm that starts its own threads, or uses a library that does, cannot run in the"
+                    + " simulation; test it with RealTimeConsensusContract";
 
     private static final int LOOKS_PER_SECOND = 10;
 
@@ -46,7 +46,7 @@ final class TimeLimit implements BeforeEachCallback, InvocationInterceptor, Afte
 
     /** In simulation the only thread has nobody to wait for. */
     static TimeLimit simulated() {
-        return new TimeLimit(300, 10, "In simulation everything runs in this one thread: " + OWN_THREADS);
+        return new TimeLimit(300, 10, "The simulation runs everything in this one thread: " + OWN_THREADS);
     }
 
     @Override
@@ -117,10 +117,10 @@ final class TimeLimit implements BeforeEachCallback, InvocationInterceptor, Afte
         for (int looks = 0; !isDoneSoon(result); looks++) {
             still = isWaiting(thread) ? still + 1 : 0;
             if (still > secondsStill * LOOKS_PER_SECOND) {
-                throw stopped("The test has waited " + secondsStill + " s for another thread. ");
+                throw stopped("The test was blocked for " + secondsStill + " s waiting for another thread. ");
             }
             if (looks > seconds * LOOKS_PER_SECOND) {
-                throw stopped("The test has not come to its end in " + seconds + " s. ");
+                throw stopped("The test did not finish within " + seconds + " s. ");
             }
         }
     }
@@ -145,7 +145,7 @@ final class TimeLimit implements BeforeEachCallback, InvocationInterceptor, Afte
     }
 
     private AssertionError stopped(String what) {
-        Throwable place = new CancellationException("this is where it stands");
+        Throwable place = new CancellationException("stack trace of the test thread");
         place.setStackTrace(thread.getStackTrace());
         return new AssertionError(what + advice, place);
     }

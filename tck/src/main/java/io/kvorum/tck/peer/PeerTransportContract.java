@@ -65,7 +65,7 @@ public abstract class PeerTransportContract {
 
     /** Lets the world go on until the condition holds; fails if it never does. By default it waits for {@link #patienceSeconds}. */
     protected void await(BooleanSupplier condition) {
-        Await.until(condition, patienceSeconds(), "what the rule promises");
+        Await.until(condition, patienceSeconds(), "the behavior that the rule requires");
     }
 
     /** How long a test waits for something before it counts as lost. */

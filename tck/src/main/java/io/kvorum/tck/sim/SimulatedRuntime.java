@@ -79,7 +79,7 @@ public final class SimulatedRuntime implements NodeRuntime {
      */
     public void setClockRate(double rate) {
         if (!(rate > 0)) {
-            throw new IllegalArgumentException("a clock must go forward, not at rate " + rate);
+            throw new IllegalArgumentException("the clock rate must be positive, not " + rate);
         }
         rateSinceOwn = ownNanoseconds();
         rateSinceVirtual = simulation.nanoseconds();

@@ -197,7 +197,8 @@ public final class Simulation {
         steps++;
         stepsWithoutTime = timePassing > 0 ? 0 : stepsWithoutTime + 1;
         if (stepsWithoutTime > STEPS_WITHOUT_TIME_MAX) {
-            throw new IllegalStateException("time stands still: some lane always has work (seed " + seed + ")");
+            throw new IllegalStateException(
+                    "virtual time cannot advance because a lane always has work (seed " + seed + ")");
         }
     }
 

@@ -59,7 +59,7 @@ final class NumberedBatches {
                 .hasSize(1);
         long last = positions.values().iterator().next();
         assertThat(rows.equals(rowsAfter(last)))
-                .as("the rows are those after batch %d", last)
+                .as("the rows must match the state after batch %d", last)
                 .isTrue();
         return last;
     }

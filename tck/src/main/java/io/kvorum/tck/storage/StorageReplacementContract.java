@@ -115,7 +115,9 @@ abstract class StorageReplacementContract {
             }
             loaded.install();
             loaded.close();
-            assertThat(session.rows()).as("what was applied since is gone, too").isEqualTo(replacement);
+            assertThat(session.rows())
+                    .as("batches applied since the load must be replaced too")
+                    .isEqualTo(replacement);
             if (durable()) {
                 session.crashAndOpen();
                 assertThat(session.rows()).isEqualTo(replacement);

@@ -24,7 +24,8 @@ final class SpaceWatch implements Consumer<SpaceState> {
         while (state != expected) {
             long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
             if (left <= 0) {
-                throw new AssertionError("space is " + state + " and should become " + expected);
+                throw new AssertionError(
+                        "timed out waiting for the space state to change from " + state + " to " + expected);
             }
             wait(left);
         }

@@ -41,7 +41,7 @@ final class WalSession implements AutoCloseable {
     WriteAheadLog open() {
         List<WalRecord> replayed = openAfterCrash();
         if (!replayed.isEmpty()) {
-            throw new AssertionError("a new log replays " + replayed);
+            throw new AssertionError("a new log must be empty, but it replayed " + replayed);
         }
         return log;
     }
@@ -116,7 +116,7 @@ final class WalSession implements AutoCloseable {
                 maxBytes,
                 (lsn, type, payload) -> records.add(new WalRecord(lsn, type, Bytes.copyOf(payload))));
         if (count != records.size()) {
-            throw new AssertionError("read says " + count + " records and hands over " + records.size());
+            throw new AssertionError("read reported " + count + " records but delivered " + records.size());
         }
         return records;
     }

@@ -73,12 +73,12 @@ class TimeLimitTest {
 
     @Test
     void aTestThatWaitsForAnotherThreadFailsAndSaysWhereItStands() {
-        assertFailure(Waits.class, "The test has waited 1 s for another thread. Advice.");
+        assertFailure(Waits.class, "The test was blocked for 1 s waiting for another thread. Advice.");
     }
 
     @Test
     void aTestThatNeverEndsFailsAndSaysWhereItStands() {
-        assertFailure(Spins.class, "The test has not come to its end in 1 s. Advice.");
+        assertFailure(Spins.class, "The test did not finish within 1 s. Advice.");
     }
 
     private static void assertFailure(Class<?> contract, String message) {

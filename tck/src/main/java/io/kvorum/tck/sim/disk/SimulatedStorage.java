@@ -37,7 +37,7 @@ final class SimulatedStorage implements StorageBackend {
         this.lane = runtime.lane("storage", 16);
         this.claim = disk.claim(directory);
         if (claim == null) {
-            throw new ComponentException("storage " + directory + " is open already");
+            throw new ComponentException("storage " + directory + " is already open");
         }
         this.rows = new SimulatedRows();
         try {
@@ -175,7 +175,7 @@ final class SimulatedStorage implements StorageBackend {
 
     private void requireUsable() {
         if (failure != null) {
-            throw new StorageException("storage " + directory + " has failed before", failure);
+            throw new StorageException("storage " + directory + " is unusable after an earlier failure", failure);
         }
         if (closed) {
             throw new StorageException("storage " + directory + " is closed", null);

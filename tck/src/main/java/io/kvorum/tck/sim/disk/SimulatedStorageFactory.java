@@ -28,7 +28,8 @@ public final class SimulatedStorageFactory implements StorageFactory {
     @Override
     public StorageBackend create(Config config, StorageContext context) {
         if (context.valueBytesRequired() > VALUE_BYTES_MAX) {
-            throw new ComponentException("the simulated storage takes values up to " + VALUE_BYTES_MAX + " bytes");
+            throw new ComponentException(
+                    "the simulated storage supports values of up to " + VALUE_BYTES_MAX + " bytes");
         }
         return new SimulatedStorage(disk, context.runtime(), context.directory());
     }

@@ -38,7 +38,7 @@ final class SimulatedWal implements WriteAheadLog {
         this.segmentBytes = segmentBytes;
         this.claim = disk.claim(directory);
         if (claim == null) {
-            throw new ComponentException("log " + directory + " is open already");
+            throw new ComponentException("log " + directory + " is already open");
         }
         try {
             recover();
@@ -78,15 +78,15 @@ final class SimulatedWal implements WriteAheadLog {
             writer = Thread.currentThread();
         }
         if (writer != Thread.currentThread()) {
-            throw new IllegalStateException(
-                    "thread " + Thread.currentThread().getName() + " appends to the log of thread " + writer.getName());
+            throw new IllegalStateException("thread " + Thread.currentThread().getName()
+                    + " appended to a log that thread " + writer.getName() + " writes");
         }
         int length = 0;
         for (Bytes part : payload) {
             length = Math.addExact(length, part.length());
         }
         if (length > LIMIT) {
-            throw new IllegalArgumentException("record of " + length + " bytes; at most " + LIMIT + " are taken");
+            throw new IllegalArgumentException("a record of " + length + " bytes exceeds the limit of " + LIMIT);
         }
         if (SimulatedWalSegment.frameBytes(length) > disk.free()) {
             throw new WalFullException("no space for a record of " + length + " bytes");
@@ -122,7 +122,7 @@ final class SimulatedWal implements WriteAheadLog {
     public synchronized int read(long fromLsn, int maxRecords, long maxBytes, RecordVisitor visitor) {
         requireUsable();
         if (fromLsn < firstLsn()) {
-            throw new IllegalArgumentException("LSN " + fromLsn + " is below the first one, " + firstLsn());
+            throw new IllegalArgumentException("LSN " + fromLsn + " is below the first LSN, " + firstLsn());
         }
         int records = 0;
         long bytes = 0;
@@ -209,7 +209,7 @@ final class SimulatedWal implements WriteAheadLog {
 
     private void requireUsable() {
         if (failure != null) {
-            throw new WalFailedException("log " + directory + " has failed before", failure);
+            throw new WalFailedException("log " + directory + " is unusable after an earlier failure", failure);
         }
         if (closed) {
             throw new WalFailedException("log " + directory + " is closed", null);

@@ -36,7 +36,7 @@ public final class SimulatedWalFactory implements WalFactory {
     @Override
     public WalOpener create(Config config, WalContext context) {
         if (context.recordBytesRequired() > RECORD_BYTES_MAX) {
-            throw new ComponentException("the simulated log takes records up to " + RECORD_BYTES_MAX + " bytes");
+            throw new ComponentException("the simulated log supports records of up to " + RECORD_BYTES_MAX + " bytes");
         }
         return replay -> new SimulatedWal(disk, context.directory(), segmentBytes, replay);
     }

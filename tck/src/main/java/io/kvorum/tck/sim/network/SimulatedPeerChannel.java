@@ -58,7 +58,8 @@ final class SimulatedPeerChannel implements PeerChannel {
     public CompletionStage<Bytes> call(PeerTarget to, Bytes request, Duration timeout) {
         SimulatedPeerTransport target = transport.alive() ? find(to) : null;
         if (target == null) {
-            return CompletableFuture.failedFuture(new PeerCallException(Outcome.UNREACHABLE, "nobody there: " + to));
+            return CompletableFuture.failedFuture(
+                    new PeerCallException(Outcome.UNREACHABLE, "no member is listening at " + to));
         }
         CompletableFuture<Bytes> answer = new CompletableFuture<>();
         Cancellable deadline = transport
@@ -67,7 +68,7 @@ final class SimulatedPeerChannel implements PeerChannel {
                         transport.lane(),
                         timeout,
                         () -> answer.completeExceptionally(
-                                new PeerCallException(Outcome.UNKNOWN, "no answer in time from " + to)));
+                                new PeerCallException(Outcome.UNKNOWN, "timed out waiting for a response from " + to)));
         answer.whenComplete((bytes, failure) -> deadline.cancel());
         boolean[] arrived = new boolean[1];
         transport.network().carry(transport.memberId(), target, name + "/call", () -> {
@@ -93,8 +94,8 @@ final class SimulatedPeerChannel implements PeerChannel {
         if (!member && !open) {
             answerLater(
                     target,
-                    () -> answer.completeExceptionally(
-                            new PeerCallException(Outcome.REFUSED, "channel " + name + " is for members only")));
+                    () -> answer.completeExceptionally(new PeerCallException(
+                            Outcome.REFUSED, "channel " + name + " accepts only cluster members")));
             return;
         }
         Optional<MemberId> from = member ? Optional.of(transport.memberId()) : Optional.empty();

@@ -94,7 +94,7 @@ final class SimulatedSnapshotStream {
     private void watchForStall(long movesBefore) {
         sender.runtime().schedule(sender.lane(), STALL_MAX, () -> {
             if (!done.isDone() && moves == movesBefore) {
-                fail(Outcome.UNKNOWN, "the snapshot stalls");
+                fail(Outcome.UNKNOWN, "the snapshot transfer stalled");
             } else if (!done.isDone()) {
                 watchForStall(moves);
             }

@@ -1,6 +1,6 @@
 module io.kvorum/references
 
-go 1.26.8
+go 1.26.0
 
 tool (
 	github.com/summerwind/h2spec/cmd/h2spec

@@ -27,7 +27,7 @@ final class BackupIT {
     @Test
     void r315_f224_whatIsSavedHereRunsInEtcdAndComesBack() throws Exception {
         String etcdctl = Programs.require("etcdctl").toString();
-        Path etcd = Programs.require("etcd");
+        Path etcd = Programs.referenceEtcd();
         int hash;
         try (ServerProcess server = ServerProcess.in(folder("first")).start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
@@ -35,12 +35,7 @@ final class BackupIT {
             hash = hash(client);
             run(etcdctl, "--endpoints=" + server.endpoint(), "snapshot", "save", "saved.db");
         }
-        run(
-                etcdctl,
-                "snapshot",
-                "restore",
-                "saved.db",
-                "--data-dir=" + folder("etcd").resolve("data"));
+        restoreFor(etcd, "saved.db");
         try (RealEtcd there = RealEtcd.start(etcd, folder("etcd"));
                 GrpcClient client = new GrpcClient(there.endpoint())) {
             assertThat(hash(client)).isEqualTo(hash);
@@ -62,7 +57,7 @@ final class BackupIT {
 
     @Test
     void f122_f219_usersMoveBothWaysWithTheirPasswords() throws Exception {
-        Path etcd = Programs.require("etcd");
+        Path etcd = Programs.referenceEtcd();
         try (ServerProcess server = ServerProcess.in(folder("first")).start()) {
             String address = server.endpoint();
             etcdctl(address, "user", "add", "root:secret");
@@ -74,12 +69,7 @@ final class BackupIT {
             etcdctl(address, "--user=alice:wonder", "put", "a/1", "here");
             etcdctl(address, "--user=root:secret", "snapshot", "save", "users.db");
         }
-        etcdctl(
-                "",
-                "snapshot",
-                "restore",
-                "users.db",
-                "--data-dir=" + folder("etcd").resolve("data"));
+        restoreFor(etcd, "users.db");
         try (RealEtcd there = RealEtcd.start(etcd, folder("etcd"))) {
             etcdctl(there.endpoint(), "--user=alice:wonder", "put", "a/2", "there");
             etcdctl(there.endpoint(), "--user=root:secret", "snapshot", "save", "users-returned.db");
@@ -94,13 +84,22 @@ final class BackupIT {
         }
     }
 
-    /** @param endpoint empty for a command that asks nobody */
+    /** Restores with the tool that came with this etcd: etcdutl, or before 3.5 etcdctl. */
+    private void restoreFor(Path etcd, String snapshot) throws Exception {
+        Path etcdutl = etcd.resolveSibling("etcdutl");
+        Path tool = Files.isExecutable(etcdutl) ? etcdutl : Programs.require("etcdctl");
+        run(
+                tool.toString(),
+                "snapshot",
+                "restore",
+                snapshot,
+                "--data-dir=" + folder("etcd").resolve("data"));
+    }
+
     private String etcdctl(String endpoint, String... arguments) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Programs.require("etcdctl").toString());
-        if (!endpoint.isEmpty()) {
-            command.add("--endpoints=" + endpoint);
-        }
+        command.add("--endpoints=" + endpoint);
         command.addAll(List.of(arguments));
         return run(command.toArray(String[]::new));
     }

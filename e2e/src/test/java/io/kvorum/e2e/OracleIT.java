@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same requests to this server and to the machine's etcd; the answers are compared field by field. Both get every
+ * The same requests to this server and to {@link Programs#referenceEtcd()}; the answers are compared field by field. Both get every
  * request of this class in the same order, so their revisions agree. Debian's etcd is 3.4.23; where the contract (3.7.1)
  * has it otherwise, a test named after the rule says so: R22, R31, R83; for watches see {@link WatchOracleIT}.
  */
@@ -50,7 +50,7 @@ final class OracleIT {
 
     @BeforeAll
     static void start() {
-        Path program = Programs.require("etcd");
+        Path program = Programs.referenceEtcd();
         etcd = RealEtcd.start(program, directory);
         servers = new EmbeddedServers();
         here = new GrpcClient(servers.durable(directory.resolve("kvorum")).clientEndpoint());

@@ -11,6 +11,12 @@ import org.junit.jupiter.api.Assumptions;
 public final class Programs {
     private Programs() {}
 
+    /** The etcd 3.7 that {@code -Dkvorum.etcd37=PROGRAM} names, or else the machine's etcd. */
+    public static Path referenceEtcd() {
+        String program = System.getProperty("kvorum.etcd37", "");
+        return program.isEmpty() ? require("etcd") : Path.of(program);
+    }
+
     /** The program's path; the calling test is skipped if it is missing. */
     public static Path require(String name) {
         Optional<Path> found = Arrays.stream(

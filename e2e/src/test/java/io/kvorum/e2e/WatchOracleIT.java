@@ -43,7 +43,7 @@ final class WatchOracleIT {
 
     @BeforeAll
     static void start() {
-        Path program = Programs.require("etcd");
+        Path program = Programs.referenceEtcd();
         etcd = RealEtcd.start(program, directory);
         servers = new EmbeddedServers();
         here = new GrpcClient(servers.durable(directory.resolve("kvorum")).clientEndpoint());

@@ -1,5 +1,8 @@
 package io.kvorum.e2e.metrics;
 
+import static java.util.stream.Collectors.toMap;
+
+import io.kvorum.server.config.Release;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -98,6 +101,13 @@ final class Relations {
 
     /** What a series of this name must have here if it has these values in etcd. */
     static Map<String, Double> expected(String name, Map<String, Double> inEtcd) {
+        if (name.equals("etcd_server_version")) {
+            // Any patch release of etcd 3.7 may be the reference.
+            return inEtcd.entrySet().stream()
+                    .collect(toMap(
+                            series -> series.getKey().replaceFirst("3\\.7\\.\\d+", Release.ETCD_VERSION),
+                            Map.Entry::getValue));
+        }
         Map<String, Double> here = new TreeMap<>();
         inEtcd.forEach((labels, value) -> here.put(labels, value - MORE_IN_ETCD.getOrDefault(name + labels, 0.0)));
         return here;

@@ -11,7 +11,6 @@ import io.kvorum.spi.client.ClientTransport;
 import io.kvorum.spi.client.Endpoint.Traffic;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.transport.grpc.connection.ArrivedConnections;
-import io.kvorum.transport.grpc.connection.ConnectionFrames;
 import io.kvorum.transport.grpc.connection.Http2Protocol;
 import io.kvorum.transport.grpc.http2.ConnectionRules;
 import io.kvorum.transport.grpc.http2.GrpcConnections;
@@ -32,14 +31,6 @@ import org.jspecify.annotations.Nullable;
  * speak HTTP/2 go to {@link GrpcConnections}, or to gRPC's own server if reflection is on, which only that one has.
  */
 final class GrpcClientTransport implements ClientTransport {
-    /**
-     * Streams that either side resets on one connection. Clients reset calls that take too long, and when a majority is lost
-     * these are all of a busy client at once; those which are reset at once are counted by {@link ConnectionFrames}.
-     */
-    private static final int RESETS_MAX = 10_000;
-
-    private static final int RESETS_SECONDS = 5;
-
     /** Room for a large request on a connection without waiting for the client's round trips. */
     private static final int WINDOW_BYTES = 2 * 1024 * 1024;
 
@@ -59,7 +50,8 @@ final class GrpcClientTransport implements ClientTransport {
                 runtime,
                 settings.metrics() == GrpcSettings.MetricsDetail.EXTENSIVE,
                 messageBytesMax);
-        this.protocol = new Http2Protocol(environment.connections(), listener.httpRequests(), environment.memory());
+        this.protocol = new Http2Protocol(
+                environment.connections(), listener.httpRequests(), environment.memory(), environment.clock());
         this.gate = listener.register(protocol, Traffic.GRPC);
     }
 
@@ -94,7 +86,7 @@ final class GrpcClientTransport implements ClientTransport {
                     .build()
                     .start();
         } catch (IOException cause) {
-            throw new ComponentException("gRPC does not take connections: " + cause.getMessage(), cause);
+            throw new ComponentException("cannot start the gRPC server: " + cause.getMessage(), cause);
         }
     }
 
@@ -104,8 +96,6 @@ final class GrpcClientTransport implements ClientTransport {
                 environment.memory(),
                 GrpcCall.METADATA_BYTES_MAX,
                 settings.concurrentStreamsMax(),
-                RESETS_MAX,
-                Duration.ofSeconds(RESETS_SECONDS),
                 settings.keepAliveMinTime(),
                 settings.keepAliveInterval(),
                 settings.keepAliveTimeout());
@@ -123,7 +113,7 @@ final class GrpcClientTransport implements ClientTransport {
                 .maxInboundMetadataSize(GrpcCall.METADATA_BYTES_MAX)
                 .flowControlWindow(WINDOW_BYTES)
                 .maxConcurrentCallsPerConnection(settings.concurrentStreamsMax())
-                .maxRstFramesPerWindow(RESETS_MAX, RESETS_SECONDS)
+                // No maxRstFramesPerWindow: it also counts resets that end streams normally. See AbuseLimits.
                 .permitKeepAliveTime(settings.keepAliveMinTime().toNanos(), TimeUnit.NANOSECONDS)
                 .permitKeepAliveWithoutCalls(false);
         if (!settings.keepAliveInterval().isZero()) {
@@ -142,6 +132,7 @@ final class GrpcClientTransport implements ClientTransport {
     @Override
     public void drain(Duration limit) {
         listener.stopAccepting();
+        protocol.gracefulClose().begin(limit);
         if (server != null) {
             server.shutdown();
         }
@@ -153,6 +144,7 @@ final class GrpcClientTransport implements ClientTransport {
             if (server != null && !server.awaitTermination(limit.toNanos(), TimeUnit.NANOSECONDS)) {
                 server.shutdownNow();
             }
+            protocol.gracefulClose().end();
         } catch (InterruptedException interrupted) {
             close();
             Thread.currentThread().interrupt();
@@ -168,5 +160,6 @@ final class GrpcClientTransport implements ClientTransport {
         if (server != null) {
             server.shutdownNow();
         }
+        protocol.gracefulClose().end();
     }
 }

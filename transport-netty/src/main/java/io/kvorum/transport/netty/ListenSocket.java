@@ -3,9 +3,10 @@ package io.kvorum.transport.netty;
 import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.client.Endpoint.Traffic;
 import io.kvorum.spi.runtime.Metrics;
-import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.kvorum.transport.netty.tls.TlsListener;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -80,12 +81,20 @@ final class ListenSocket {
 
     /** The protocols of a connection that has begun to speak. */
     List<ProtocolGate> spokenOn(Channel connection) {
-        boolean encrypted = ConnectionSecurity.of(connection).encrypted();
+        SslHandler ssl = connection.pipeline().get(SslHandler.class);
+        boolean encrypted = ssl != null;
+        // After ALPN has chosen HTTP/2, anything but its preface is an error (RFC 9113, section 3.4).
+        boolean http2 = encrypted && ApplicationProtocolNames.HTTP_2.equals(ssl.applicationProtocol());
         return endpoints.stream()
                 .filter(endpoint -> endpoint.tls().isPresent() == encrypted)
                 .findFirst()
                 .map(this::spoken)
-                .orElse(List.of());
+                .orElse(List.of())
+                .stream()
+                .filter(gate -> !http2
+                        || ApplicationProtocolNames.HTTP_2.equals(
+                                gate.protocol().applicationProtocol()))
+                .toList();
     }
 
     private List<ProtocolGate> spoken(Endpoint endpoint) {

@@ -1,5 +1,6 @@
 package io.kvorum.transport.grpc.connection;
 
+import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.transport.netty.ConnectionMemory;
 import io.kvorum.transport.netty.HttpRequests;
@@ -26,12 +27,6 @@ import java.util.List;
  * which are work and no request is sent away. On the event loop of the connection.
  */
 public final class ConnectionFrames extends Http2FrameListenerDecorator implements CallConnection {
-    /**
-     * Frames in a row that ask for nothing, pings not among them, which gRPC counts; and calls that are wasted, beyond the
-     * number of those that are not.
-     */
-    static final int IDLE_FRAMES_MAX = 1_000;
-
     /** Stands for a call of a method that is gRPC's own, or unknown. */
     private static final Object OTHER = new Object();
 
@@ -40,25 +35,26 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
     private final Connections connections;
     private final ConnectionMemory memory;
     private final ConnectionSecurity security;
+    private final AbuseLimits limits;
 
     /** Null in plain text, where HTTP/2 is gRPC and nothing else (H1). */
     private final HttpStreams httpStreams;
 
     private CallArrival begun;
-    private int idleFrames;
-    private int wastedCalls;
 
     private ConnectionFrames(
             Http2ConnectionHandler handler,
             Connections connections,
             Channel channel,
             HttpRequests requests,
-            MemoryBudget budget) {
+            MemoryBudget budget,
+            Clock clock) {
         super(handler.decoder().frameListener());
         this.connection = handler.connection();
         this.callKey = connection.newKey();
         this.connections = connections;
         this.memory = ConnectionMemory.of(channel);
+        this.limits = new AbuseLimits(channel, memory, clock);
         this.security = ConnectionSecurity.of(channel);
         this.httpStreams = security.encrypted() && requests.announced()
                 ? new HttpStreams(requests, handler, budget, memory)
@@ -66,6 +62,9 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
         connection.addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
+                if (!stream.isHeadersSent()) {
+                    limits.cancelledBeforeResponse();
+                }
                 if (stream.getProperty(callKey) == null && !isAnsweredRequest(stream)) {
                     // Its headers could not be read, or the client did not wait for the answer.
                     countWasted();
@@ -75,12 +74,13 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
     }
 
     /** Takes its place before the handler that gRPC's server has added to the connection. */
-    static void install(Channel channel, Connections connections, HttpRequests requests, MemoryBudget budget) {
+    static void install(
+            Channel channel, Connections connections, HttpRequests requests, MemoryBudget budget, Clock clock) {
         Http2ConnectionHandler handler = channel.pipeline().get(Http2ConnectionHandler.class);
         if (handler == null) {
             return; // the client has gone already, and its handlers with it
         }
-        handler.decoder().frameListener(new ConnectionFrames(handler, connections, channel, requests, budget));
+        handler.decoder().frameListener(new ConnectionFrames(handler, connections, channel, requests, budget, clock));
     }
 
     private boolean isAnsweredRequest(Http2Stream stream) {
@@ -138,13 +138,13 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
         if (httpStreams == null || !httpStreams.takeHeaders(ctx, streamId, headers, endOfStream)) {
             return false;
         }
-        idleFrames = 0;
-        wastedCalls = Math.max(0, wastedCalls - 1);
+        limits.usefulFrame();
+        limits.callStarted();
         return true;
     }
 
     private void attach(int streamId) {
-        idleFrames = 0;
+        limits.usefulFrame();
         Http2Stream stream = connection.stream(streamId);
         if (stream != null && stream.getProperty(callKey) == null) {
             stream.setProperty(callKey, begun == null ? OTHER : begun);
@@ -153,16 +153,13 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
             begun.attach(
                     () -> stream != null && connection.remote().flowController().hasFlowControlled(stream));
             begun = null;
-            wastedCalls = Math.max(0, wastedCalls - 1);
+            limits.callStarted();
         }
     }
 
     @Override
     public void countWasted() {
-        wastedCalls += 2;
-        if (wastedCalls > IDLE_FRAMES_MAX) {
-            memory.hangUp();
-        }
+        limits.callWasted();
     }
 
     private CallArrival call(int streamId) {
@@ -174,7 +171,7 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
     public int onDataRead(ChannelHandlerContext ctx, int streamId, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
         if (data.isReadable() || endOfStream) {
-            idleFrames = 0;
+            limits.usefulFrame();
         } else {
             countIdle();
         }
@@ -207,6 +204,9 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
     @Override
     public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) throws Http2Exception {
         countIdle();
+        if (settings.initialWindowSize() != null && !limits.allowWindowChange(connection.numActiveStreams())) {
+            throw tooMuch("changes of SETTINGS_INITIAL_WINDOW_SIZE");
+        }
         super.onSettingsRead(ctx, settings);
     }
 
@@ -219,8 +219,8 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
     }
 
     private void countIdle() throws Http2Exception {
-        if (++idleFrames > IDLE_FRAMES_MAX) {
-            throw tooMuch("frames that ask for nothing");
+        if (!limits.allowIdleFrame()) {
+            throw tooMuch("frames without a request");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.kvorum.transport.grpc.connection;
 
+import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.transport.netty.ClientProtocol;
 import io.kvorum.transport.netty.HttpRequests;
@@ -31,6 +32,8 @@ public final class Http2Protocol implements ClientProtocol {
     private final Connections connections;
     private final HttpRequests httpRequests;
     private final MemoryBudget memory;
+    private final Clock clock;
+    private final GracefulClose gracefulClose = new GracefulClose();
     private volatile HandoffServerChannel server;
     private volatile @Nullable DirectServer direct;
 
@@ -47,10 +50,15 @@ public final class Http2Protocol implements ClientProtocol {
      * @param httpRequests takes what is no call of gRPC, on encrypted connections (H2)
      * @param memory for all clients
      */
-    public Http2Protocol(Connections connections, HttpRequests httpRequests, MemoryBudget memory) {
+    public Http2Protocol(Connections connections, HttpRequests httpRequests, MemoryBudget memory, Clock clock) {
         this.connections = connections;
         this.httpRequests = httpRequests;
         this.memory = memory;
+        this.clock = clock;
+    }
+
+    public GracefulClose gracefulClose() {
+        return gracefulClose;
     }
 
     @Override
@@ -85,6 +93,7 @@ public final class Http2Protocol implements ClientProtocol {
 
     @Override
     public void install(Channel connection, Runnable begin) {
+        gracefulClose.add(connection);
         DirectServer present = direct;
         if (present != null) {
             present.serve(connection, begin);
@@ -92,7 +101,7 @@ public final class Http2Protocol implements ClientProtocol {
         }
         HandoffServerChannel target = server;
         connection.attr(ArrivedConnections.BEGIN).set(() -> {
-            ConnectionFrames.install(connection, connections, httpRequests, memory);
+            ConnectionFrames.install(connection, connections, httpRequests, memory, clock);
             begin.run();
         });
         target.eventLoop().execute(() -> {

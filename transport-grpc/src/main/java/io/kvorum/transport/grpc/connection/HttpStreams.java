@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -71,6 +72,9 @@ final class HttpStreams {
 
     private void begin(ChannelHandlerContext ctx, Http2Stream stream, Http2Headers headers, boolean endOfStream)
             throws Http2Exception {
+        if (headers.scheme() == null || headers.path() == null || headers.path().isEmpty()) {
+            throw Http2Exception.streamError(stream.id(), Http2Error.PROTOCOL_ERROR, "missing :scheme or :path");
+        }
         HttpRequest message = HttpConversionUtil.toHttpRequest(stream.id(), headers, true);
         RequestChannel request = new RequestChannel(
                 ctx.channel(), new LibraryStream(ctx, handler, stream), new CallAccount(budget, memory));

@@ -11,8 +11,6 @@ import java.time.Duration;
  * @param memory for all clients together
  * @param headerBytesMax of one call
  * @param streamsMax calls under way
- * @param resetsMax streams that a client resets within {@code resetsTime}
- * @param resetsTime for {@code resetsMax}
  * @param pingDistance between two pings of a client (R391)
  * @param idleTime after which the server pings; zero for never
  * @param pongTime how long it waits for the answer
@@ -22,8 +20,6 @@ public record ConnectionRules(
         MemoryBudget memory,
         int headerBytesMax,
         int streamsMax,
-        int resetsMax,
-        Duration resetsTime,
         Duration pingDistance,
         Duration idleTime,
         Duration pongTime) {}

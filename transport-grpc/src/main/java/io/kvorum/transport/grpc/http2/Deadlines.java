@@ -3,65 +3,70 @@ package io.kvorum.transport.grpc.http2;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.netty.channel.EventLoop;
-import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the calls of a connection whose time is over. One look at the earliest of them costs less than a timer for each, as nearly all end
- * before. On the event loop.
+ * Expires the calls of a connection. One scan at the earliest deadline costs less than a timer for each call, as nearly all finish in
+ * time. On the event loop.
  */
 final class Deadlines {
-    private final Collection<ServedStream> streams;
+    /** The pause after a scan, for each stream. It bounds the scans' share of the event loop, and delays an expiry by as much. */
+    private static final long PAUSE_NANOS_PER_STREAM = 2_000;
+
+    private final StreamTable<?> streams;
     private final EventLoop loop;
     private final Clock clock;
-    private @Nullable Future<?> nextLook;
-    private long nextLookAt;
+    private @Nullable Future<?> nextScan;
+    private long nextScanAt;
+    private long pausedUntil;
 
-    Deadlines(Collection<ServedStream> streams, EventLoop loop, Clock clock) {
+    Deadlines(StreamTable<?> streams, EventLoop loop, Clock clock) {
         this.streams = streams;
         this.loop = loop;
         this.clock = clock;
+        this.pausedUntil = clock.nanoseconds();
     }
 
-    /** A call begins that has so long; gives its deadline as a reading of the clock. */
+    /** A call with this timeout starts; returns its deadline as a reading of the clock. */
     long add(long nanos) {
-        long deadline = clock.nanoseconds() + nanos;
-        lookAt(deadline, nanos);
-        return deadline;
+        long now = clock.nanoseconds();
+        scanAfter(nanos, now);
+        return now + nanos;
     }
 
-    private void lookAt(long deadline, long nanos) {
-        if (nextLook != null && deadline - nextLookAt >= 0) {
+    private void scanAfter(long nanos, long now) {
+        long delay = Math.max(nanos, pausedUntil - now);
+        if (nextScan != null && delay >= nextScanAt - now) {
             return;
         }
         end();
-        nextLookAt = deadline;
-        nextLook = loop.schedule(this::look, nanos, TimeUnit.NANOSECONDS);
+        nextScanAt = now + delay;
+        nextScan = loop.schedule(this::scan, delay, TimeUnit.NANOSECONDS);
     }
 
-    private void look() {
-        nextLook = null;
+    private void scan() {
+        nextScan = null;
         long now = clock.nanoseconds();
-        for (ServedStream open : List.copyOf(streams)) {
+        pausedUntil = now + streams.peak() * PAUSE_NANOS_PER_STREAM;
+        for (Object open : streams.snapshot()) {
             if (open instanceof GrpcStream<?, ?> stream && stream.remainingNanos() != Exchange.UNLIMITED) {
                 long left = stream.deadlineNanos() - now;
                 if (left <= 0) {
                     stream.expire();
                 } else {
-                    lookAt(now + left, left);
+                    scanAfter(left, now);
                 }
             }
         }
     }
 
-    /** The connection is there no more. */
+    /** The connection is closed. */
     void end() {
-        if (nextLook != null) {
-            nextLook.cancel(false);
-            nextLook = null;
+        if (nextScan != null) {
+            nextScan.cancel(false);
+            nextScan = null;
         }
     }
 }

@@ -56,7 +56,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (!(cause instanceof IOException || cause.getCause() instanceof SSLException)) {
-            LOG.error("a connection of {} is closed after an error of the server", connection.peerAddress(), cause);
+            LOG.error("closing the connection from {} after an internal error", connection.peerAddress(), cause);
         }
         context.close();
     }

@@ -124,7 +124,7 @@ final class FrameOutput {
         try {
             answer.encodeTo(CodedOutputStream.newInstance(target, from, length));
         } catch (IOException wrongSize) {
-            throw new UncheckedIOException("an answer has not the size that it said", wrongSize);
+            throw new UncheckedIOException("the encoded response does not have its declared size", wrongSize);
         }
     }
 

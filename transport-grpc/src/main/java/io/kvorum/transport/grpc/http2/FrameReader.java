@@ -34,7 +34,15 @@ final class FrameReader {
 
     /** Takes frames; the arrays are only good until a method returns. */
     interface Receiver {
-        /** A frame of any other kind. */
+        /**
+         * A DATA frame without its padding.
+         *
+         * @param windowBytes its length with the padding, which flow control counts
+         */
+        void data(int stream, byte[] bytes, int from, int to, int windowBytes, boolean last)
+                throws BrokenConnectionException;
+
+        /** A frame of any other type, which {@link FrameSyntax} has checked. */
         void frame(int type, int flags, int stream, byte[] bytes, int from, int length)
                 throws BrokenConnectionException;
 
@@ -74,7 +82,7 @@ final class FrameReader {
                 return 0;
             }
             if (!Arrays.equals(PREFACE, 0, PREFACE.length, shared, 0, PREFACE.length)) {
-                throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "this is not HTTP/2");
+                throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "invalid connection preface");
             }
             greeted = true;
             at = PREFACE.length;
@@ -82,7 +90,8 @@ final class FrameReader {
         while (end - at >= Frames.HEAD_BYTES && !receiver.isClosed()) {
             int length = Frames.number(shared, at) >>> 8;
             if (length > Frames.USUAL_FRAME) {
-                throw new BrokenConnectionException(Http2Error.FRAME_SIZE_ERROR, "a frame of " + length + " bytes");
+                throw new BrokenConnectionException(
+                        Http2Error.FRAME_SIZE_ERROR, "frame too large: " + length + " bytes");
             }
             int from = at + Frames.HEAD_BYTES;
             if (end - from < length) {
@@ -99,9 +108,23 @@ final class FrameReader {
             continueBlock(type, flags, stream, from, length);
         } else if (type == Frames.HEADERS) {
             headers(flags, stream, from, length);
+        } else if (type == Frames.DATA) {
+            data(flags, stream, from, length);
         } else {
+            FrameSyntax.check(type, flags, stream, shared, from, length);
             receiver.frame(type, flags, stream, shared, from, length);
         }
+    }
+
+    private void data(int flags, int stream, int from, int length) throws BrokenConnectionException {
+        int begin = from;
+        int end = from + length;
+        if ((flags & Frames.PADDED) != 0) {
+            end -= length == 0 ? 1 : shared[from] & 0xff;
+            begin++;
+        }
+        FrameSyntax.expect(begin <= end && stream != 0, "DATA on stream 0 or with invalid padding");
+        receiver.data(stream, shared, begin, end, length, (flags & Frames.END_STREAM) != 0);
     }
 
     private void headers(int flags, int stream, int from, int length) throws BrokenConnectionException {
@@ -111,11 +134,12 @@ final class FrameReader {
             end -= length == 0 ? 1 : shared[from] & 0xff;
             begin++;
         }
-        if ((flags & Frames.WITH_PRIORITY) != 0) {
-            begin += 5;
-        }
-        if (begin > end || stream == 0) {
-            throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "headers that are cut off");
+        int priorityBytes = (flags & Frames.WITH_PRIORITY) == 0 ? 0 : Frames.PRIORITY_BYTES;
+        FrameSyntax.expect(
+                begin + priorityBytes <= end && stream != 0, "HEADERS on stream 0, truncated or with invalid padding");
+        if (priorityBytes != 0) {
+            FrameSyntax.checkPriority(stream, shared, begin);
+            begin += priorityBytes;
         }
         boolean last = (flags & Frames.END_STREAM) != 0;
         if ((flags & Frames.END_HEADERS) != 0) {
@@ -130,10 +154,10 @@ final class FrameReader {
 
     private void continueBlock(int type, int flags, int stream, int from, int length) throws BrokenConnectionException {
         if (type != Frames.CONTINUATION || stream != blockStream) {
-            throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "headers without their end");
+            throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "expected CONTINUATION");
         }
         if (block.length + length > headerBytesMax || ++blockFrames > CONTINUATIONS_MAX) {
-            throw new BrokenConnectionException(Http2Error.ENHANCE_YOUR_CALM, "headers that do not end");
+            throw new BrokenConnectionException(Http2Error.ENHANCE_YOUR_CALM, "header block too large");
         }
         int before = block.length;
         block = Arrays.copyOf(block, before + length);

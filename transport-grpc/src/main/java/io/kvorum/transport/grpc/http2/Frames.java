@@ -20,6 +20,7 @@ final class Frames {
     static final int WITH_PRIORITY = 0x20;
 
     static final int HEADER_TABLE_SIZE = 1;
+    static final int ENABLE_PUSH = 2;
     static final int MAX_CONCURRENT_STREAMS = 3;
     static final int INITIAL_WINDOW_SIZE = 4;
     static final int MAX_FRAME_SIZE = 5;
@@ -28,12 +29,23 @@ final class Frames {
     /** Length, type, flags and stream. */
     static final int HEAD_BYTES = 9;
 
+    static final int SETTING_BYTES = 6;
+    static final int PRIORITY_BYTES = 5;
+
     /** The longest payload, and the windows, as they are before either side says otherwise. */
     static final int USUAL_FRAME = 16_384;
 
     static final int USUAL_WINDOW = 65_535;
 
     private Frames() {}
+
+    static int settingId(byte[] bytes, int entry) {
+        return (bytes[entry] & 0xff) << 8 | bytes[entry + 1] & 0xff;
+    }
+
+    static int settingValue(byte[] bytes, int entry) {
+        return number(bytes, entry + 2);
+    }
 
     static int number(byte[] bytes, int at) {
         return bytes[at] << 24 | (bytes[at + 1] & 0xff) << 16 | (bytes[at + 2] & 0xff) << 8 | bytes[at + 3] & 0xff;

@@ -2,6 +2,7 @@ package io.kvorum.transport.grpc.http2;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.transport.grpc.connection.AbuseLimits;
 import io.kvorum.transport.grpc.connection.CallArrival;
 import io.kvorum.transport.grpc.connection.CallConnection;
 import io.kvorum.transport.grpc.connection.PeerName;
@@ -13,8 +14,6 @@ import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.util.collection.IntObjectHashMap;
-import io.netty.util.collection.IntObjectMap;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
@@ -39,12 +38,12 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     private final ConnectionSecurity security;
     private final HeaderReader headerReader;
     private final AnswerHeaders answerHeaders = new AnswerHeaders();
-    private final Misuse misuse;
+    private final AbuseLimits limits;
     private final PingRules pings;
     private final KeepAlive keepAlive;
     private final ConnectionWriter writer;
     private final Deadlines deadlines;
-    private final IntObjectMap<ServedStream> streams = new IntObjectHashMap<>(4);
+    private final StreamTable<ServedStream> streams = new StreamTable<>();
     private @Nullable CallArrival begun;
 
     /** Headers of the last call; the next one mostly has the same. */
@@ -53,6 +52,13 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     private @Nullable ServedMethod<?, ?> lastMethod;
 
     private int lastId;
+
+    /**
+     * The highest stream that the server closed while the client could still send on it. Frames for closed streams up to this one may
+     * have been in flight and are ignored; for later ones they are errors (RFC 9113, section 5.1).
+     */
+    private int lastAbortedId;
+
     private int streamWindow = Frames.USUAL_WINDOW;
     private int unreturned;
     private boolean greeted;
@@ -69,10 +75,10 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
         this.memory = ConnectionMemory.of(channel);
         this.security = ConnectionSecurity.of(channel);
         this.headerReader = new HeaderReader(rules.headerBytesMax());
-        this.misuse = new Misuse(memory, rules.resetsMax(), rules.resetsTime());
+        this.limits = new AbuseLimits(channel, memory, rules.clock());
         this.pings = new PingRules(rules.pingDistance());
         this.writer = new ConnectionWriter(channel, pings);
-        this.deadlines = new Deadlines(streams.values(), loop, rules.clock());
+        this.deadlines = new Deadlines(streams, loop, rules.clock());
         this.keepAlive = new KeepAlive(channel, rules, () -> ping(ARE_YOU_THERE));
     }
 
@@ -128,13 +134,13 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
 
     @Override
     public void countWasted() {
-        misuse.wasted();
+        limits.callWasted();
     }
 
     @Override
     public void begin(CallArrival call) {
         begun = call;
-        misuse.called();
+        limits.callStarted();
     }
 
     /** What was given to {@link #begin(CallArrival)} just before. */
@@ -151,30 +157,47 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     public void headers(int id, byte[] bytes, int from, int to, boolean last) throws BrokenConnectionException {
         RequestHeaders headers = headerReader.read(bytes, from, to);
         expectGreeting();
+        FrameSyntax.expect((id & 1) != 0, "HEADERS with an even stream id");
         if (id <= lastId) {
-            ServedStream stream = streams.get(id);
-            if (stream == null) {
-                misuse.idle();
-            } else if (last) {
-                stream.halfClose();
-            }
+            trailers(id, headers, last);
             return;
         }
-        if ((id & 1) == 0) {
-            throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "a stream that is not the client's");
-        }
-        misuse.demanded(channel.bytesBeforeWritable());
+        expectReader();
         lastId = id;
-        misuse.useful();
+        limits.usefulFrame();
         if (headers == null) {
-            misuse.wasted();
-            refuse(id, new Refusal(431, StatusCode.INTERNAL, "too many headers"), last);
+            limits.callWasted();
+            refuse(id, new Refusal(431, StatusCode.INTERNAL, "request headers are too large"), last);
+        } else if (headers.isMalformed()) {
+            limits.callWasted();
+            reset(id, Http2Error.PROTOCOL_ERROR);
         } else if (leaving || streams.size() >= rules.streamsMax()) {
-            misuse.wasted();
+            limits.callWasted();
             reset(id, Http2Error.REFUSED_STREAM);
         } else {
             open(id, headers, last);
         }
+    }
+
+    private void trailers(int id, @Nullable RequestHeaders trailers, boolean last) throws BrokenConnectionException {
+        ServedStream stream = streams.get(id);
+        if (stream == null) {
+            if (id > lastAbortedId) {
+                throw new BrokenConnectionException(Http2Error.STREAM_CLOSED, "HEADERS on a closed stream");
+            }
+            countIdle();
+        } else if (stream.endedByClient) {
+            abort(stream, Http2Error.STREAM_CLOSED);
+        } else if (!last || trailers == null || !trailers.areValidTrailers()) {
+            abort(stream, Http2Error.PROTOCOL_ERROR);
+        } else {
+            halfClose(stream);
+        }
+    }
+
+    private static void halfClose(ServedStream stream) {
+        stream.endedByClient = true;
+        stream.halfClose();
     }
 
     private void open(int id, RequestHeaders headers, boolean last) {
@@ -200,7 +223,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
         if (!stream.isOver()) {
             streams.put(id, stream);
             if (last) {
-                stream.halfClose();
+                halfClose(stream);
             }
         }
     }
@@ -214,17 +237,17 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     private void openHttp(int id, RequestHeaders headers, boolean last) {
         Optional<HttpHead> head = HttpHead.of(id, headers);
         if (head.isEmpty()) {
-            misuse.wasted();
+            limits.callWasted();
             reset(id, Http2Error.PROTOCOL_ERROR);
             return;
         }
-        misuse.called();
+        limits.callStarted();
         HttpStream stream =
                 new HttpStream(id, this, streamWindow, head.get(), channel, new CallAccount(rules.memory(), memory));
         streams.put(id, stream);
         stream.begin(calls.httpRequests());
         if (last) {
-            stream.halfClose();
+            halfClose(stream);
         }
     }
 
@@ -236,95 +259,110 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
                                 : answerHeaders.refusal(refusal),
                         true);
         if (!last) {
-            output().number(Frames.RESET, id, Http2Error.NO_ERROR.number);
+            reset(id, Http2Error.NO_ERROR);
         }
         writer.answered();
     }
 
     private void reset(int id, Http2Error error) {
+        lastAbortedId = Math.max(lastAbortedId, id);
         output().number(Frames.RESET, id, error.number);
         writer.written();
     }
 
+    /** A stream error: the connection stays usable. */
+    private void abort(ServedStream stream, Http2Error error) {
+        // In this order, because writing may flush, and the stream must send nothing after its reset.
+        lastAbortedId = Math.max(lastAbortedId, stream.id);
+        output().number(Frames.RESET, stream.id, error.number);
+        cancel(stream);
+        writer.written();
+    }
+
+    private void cancel(ServedStream stream) {
+        if (!stream.hasSentData()) {
+            limits.cancelledBeforeResponse();
+        }
+        stream.cancel();
+    }
+
     private void expectGreeting() throws BrokenConnectionException {
-        if (!greeted) {
-            throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "settings must come first");
+        FrameSyntax.expect(greeted, "the first frame must be SETTINGS");
+    }
+
+    private void countIdle() throws BrokenConnectionException {
+        if (!limits.allowIdleFrame()) {
+            throw tooMany("frames without a request");
+        }
+    }
+
+    private void expectReader() throws BrokenConnectionException {
+        if (!limits.allowResponse()) {
+            throw tooMany("unread responses");
+        }
+    }
+
+    private static BrokenConnectionException tooMany(String what) {
+        return new BrokenConnectionException(Http2Error.ENHANCE_YOUR_CALM, "too many " + what);
+    }
+
+    /** The stream that a frame refers to; null if it is closed. */
+    private @Nullable ServedStream stream(int id) throws BrokenConnectionException {
+        FrameSyntax.expect(id <= lastId && (id & 1) != 0, "frame on an idle stream");
+        return streams.get(id);
+    }
+
+    @Override
+    public void frame(int type, int flags, int id, byte[] bytes, int from, int length)
+            throws BrokenConnectionException {
+        boolean acknowledgement = (flags & Frames.ACK) != 0;
+        greeted |= type == Frames.SETTINGS && !acknowledgement;
+        expectGreeting();
+        switch (type) {
+            case Frames.WINDOW_UPDATE -> widen(id, Frames.number(bytes, from) & Integer.MAX_VALUE);
+            case Frames.PING -> ping(acknowledgement, bytes, from);
+            case Frames.RESET -> {
+                // Resets of closed streams are not counted: Netty's client sends one for each frame that was in flight.
+                ServedStream stream = stream(id);
+                if (stream != null) {
+                    stream.endedByClient = true;
+                    cancel(stream);
+                }
+            }
+            case Frames.SETTINGS -> {
+                countIdle();
+                if (!acknowledgement) {
+                    settings(bytes, from, from + length);
+                }
+            }
+            // Also GOAWAY: the client opens no more streams, and closes the connection when it has its responses.
+            default -> countIdle();
         }
     }
 
     @Override
-    public void frame(int type, int flags, int stream, byte[] bytes, int from, int length)
+    public void data(int id, byte[] bytes, int from, int to, int windowBytes, boolean last)
             throws BrokenConnectionException {
-        if (type == Frames.DATA) {
-            data(flags, stream, bytes, from, length);
-            return;
-        }
-        if (type != Frames.SETTINGS) {
-            expectGreeting();
-        }
-        switch (type) {
-            case Frames.WINDOW_UPDATE -> {
-                expect(length == 4);
-                widen(stream, Frames.number(bytes, from) & Integer.MAX_VALUE);
-            }
-            case Frames.PING -> {
-                expect(length == 8 && stream == 0);
-                ping((flags & Frames.ACK) != 0, bytes, from);
-            }
-            case Frames.RESET -> {
-                expect(length == 4 && stream != 0 && stream <= lastId);
-                misuse.reset(rules.clock().nanoseconds());
-                ServedStream given = streams.get(stream);
-                if (given != null) {
-                    given.cancel();
-                }
-            }
-            case Frames.SETTINGS -> {
-                expect(stream == 0 && length % 6 == 0);
-                misuse.idle();
-                greeted = true;
-                if ((flags & Frames.ACK) == 0) {
-                    settings(bytes, from, from + length);
-                }
-            }
-            case Frames.PUSH_PROMISE, Frames.CONTINUATION -> expect(false);
-            case Frames.GO_AWAY -> {
-                // The client opens no more streams, and closes the connection when it has its answers.
-            }
-            default -> misuse.idle();
-        }
-    }
-
-    private static void expect(boolean right) throws BrokenConnectionException {
-        if (!right) {
-            throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "a frame that is wrong");
-        }
-    }
-
-    private void data(int flags, int id, byte[] bytes, int from, int length) throws BrokenConnectionException {
-        expect(id != 0 && id <= lastId);
-        int begin = from;
-        int end = from + length;
-        if ((flags & Frames.PADDED) != 0) {
-            expect(length > 0);
-            end -= bytes[from] & 0xff;
-            begin++;
-            expect(begin <= end);
-        }
-        boolean last = (flags & Frames.END_STREAM) != 0;
-        if (begin < end || last) {
-            misuse.useful();
+        ServedStream stream = stream(id);
+        if (from < to || last) {
+            limits.usefulFrame();
         } else {
-            misuse.idle();
+            countIdle();
         }
-        unreturned += length;
+        if (stream == null) {
+            if (id > lastAbortedId) {
+                reset(id, Http2Error.STREAM_CLOSED);
+            }
+        } else if (stream.endedByClient) {
+            abort(stream, Http2Error.STREAM_CLOSED);
+        } else {
+            stream.endedByClient = last;
+            stream.receive(bytes, from, to, windowBytes, last);
+        }
+        unreturned += windowBytes;
         if (unreturned > WINDOW_BYTES / 2) {
             returnWindow(0, unreturned);
             unreturned = 0;
-        }
-        ServedStream stream = streams.get(id);
-        if (stream != null) {
-            stream.receive(bytes, begin, end, length, last);
         }
     }
 
@@ -335,43 +373,62 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
 
     private void widen(int id, int gain) throws BrokenConnectionException {
         if (id == 0) {
-            expect(gain != 0);
+            FrameSyntax.expect(gain != 0, "WINDOW_UPDATE of 0 bytes");
             if (!writer.widen(gain)) {
-                throw new BrokenConnectionException(Http2Error.FLOW_CONTROL_ERROR, "a window that is too large");
+                throw windowOverflow();
             }
             return;
         }
-        ServedStream stream = streams.get(id);
-        if (stream != null && (gain == 0 || !stream.widen(gain))) {
-            reset(id, gain == 0 ? Http2Error.PROTOCOL_ERROR : Http2Error.FLOW_CONTROL_ERROR);
-            stream.cancel();
+        ServedStream stream = stream(id);
+        if (stream == null) {
+            return;
+        }
+        if (gain == 0) {
+            abort(stream, Http2Error.PROTOCOL_ERROR);
+        } else if (stream.widen(gain)) {
+            stream.sendWaiting();
+        } else {
+            abort(stream, Http2Error.FLOW_CONTROL_ERROR);
         }
     }
 
+    private static BrokenConnectionException windowOverflow() {
+        return new BrokenConnectionException(Http2Error.FLOW_CONTROL_ERROR, "flow-control window overflow");
+    }
+
     private void settings(byte[] bytes, int from, int end) throws BrokenConnectionException {
-        misuse.demanded(channel.bytesBeforeWritable());
-        for (int at = from; at < end; at += 6) {
-            int value = Frames.number(bytes, at + 2);
-            switch ((bytes[at] & 0xff) << 8 | bytes[at + 1] & 0xff) {
-                case Frames.HEADER_TABLE_SIZE -> answerHeaders.limit(value);
-                case Frames.INITIAL_WINDOW_SIZE -> {
-                    if (value < 0) {
-                        throw new BrokenConnectionException(
-                                Http2Error.FLOW_CONTROL_ERROR, "a window that is too large");
-                    }
-                    long gain = (long) value - streamWindow;
-                    streamWindow = value;
-                    for (ServedStream stream : List.copyOf(streams.values())) {
-                        stream.widen(gain);
-                    }
-                }
+        expectReader();
+        int newWindow = streamWindow;
+        for (int at = from; at < end; at += Frames.SETTING_BYTES) {
+            switch (Frames.settingId(bytes, at)) {
+                case Frames.HEADER_TABLE_SIZE -> answerHeaders.limit(Frames.settingValue(bytes, at));
+                case Frames.INITIAL_WINDOW_SIZE -> newWindow = Frames.settingValue(bytes, at);
                 default -> {
                     // Frames are never longer than any client takes, and this side opens no streams.
                 }
             }
         }
+        List<ServedStream> resized = newWindow == streamWindow ? List.of() : resizeWindows(newWindow);
+        // A client may apply its new window only when it reads this, so no DATA may use that window earlier.
         output().frame(Frames.SETTINGS, Frames.ACK, 0, bytes, from, 0);
         writer.written();
+        for (ServedStream stream : resized) {
+            stream.sendWaiting();
+        }
+    }
+
+    private List<ServedStream> resizeWindows(int newWindow) throws BrokenConnectionException {
+        if (!limits.allowWindowChange(streams.peak())) {
+            throw tooMany("changes of SETTINGS_INITIAL_WINDOW_SIZE");
+        }
+        List<ServedStream> open = streams.snapshot();
+        for (ServedStream stream : open) {
+            if (!stream.widen((long) newWindow - streamWindow)) {
+                throw windowOverflow();
+            }
+        }
+        streamWindow = newWindow;
+        return open;
     }
 
     private void ping(boolean answer, byte[] bytes, int from) throws BrokenConnectionException {
@@ -384,7 +441,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
         if (!pings.allow(rules.clock().nanoseconds(), !streams.isEmpty())) {
             throw new BrokenConnectionException(Http2Error.ENHANCE_YOUR_CALM, "too_many_pings");
         }
-        misuse.demanded(channel.bytesBeforeWritable());
+        expectReader();
         output().frame(Frames.PING, Frames.ACK, 0, bytes, from, 8);
         writer.written();
     }
@@ -397,6 +454,9 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
     /** A call is over. */
     void forget(ServedStream stream) {
         streams.remove(stream.id);
+        if (!stream.endedByClient) {
+            lastAbortedId = Math.max(lastAbortedId, stream.id);
+        }
         writer.forget(stream);
         closeIfLeft();
     }
@@ -441,7 +501,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
         closed = true;
         keepAlive.end();
         deadlines.end();
-        for (ServedStream stream : List.copyOf(streams.values())) {
+        for (ServedStream stream : streams.snapshot()) {
             stream.cancel();
         }
         writer.gone();

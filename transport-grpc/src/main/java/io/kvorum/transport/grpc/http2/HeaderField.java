@@ -13,13 +13,17 @@ record HeaderField(String name, String value, Role role) {
     enum Role {
         METHOD,
         PATH,
+        SCHEME,
+        AUTHORITY,
         CONTENT_TYPE,
         TIMEOUT,
         ENCODING,
         /** Others that are in every call, and that no service asks for. */
         USUAL,
         /** For the service. */
-        SPECIAL
+        SPECIAL,
+        /** Makes its request malformed: an invalid name, an unknown pseudo-header, or {@code connection}. */
+        INVALID
     }
 
     private static final Map<String, Role> ROLES = Map.ofEntries(
@@ -28,8 +32,9 @@ record HeaderField(String name, String value, Role role) {
             Map.entry("content-type", Role.CONTENT_TYPE),
             Map.entry("grpc-timeout", Role.TIMEOUT),
             Map.entry("grpc-encoding", Role.ENCODING),
-            Map.entry(":scheme", Role.USUAL),
-            Map.entry(":authority", Role.USUAL),
+            Map.entry(":scheme", Role.SCHEME),
+            Map.entry(":authority", Role.AUTHORITY),
+            Map.entry("connection", Role.INVALID),
             Map.entry("te", Role.USUAL),
             Map.entry("user-agent", Role.USUAL),
             Map.entry("grpc-accept-encoding", Role.USUAL),
@@ -39,7 +44,25 @@ record HeaderField(String name, String value, Role role) {
     private static final int OVERHEAD = 32;
 
     HeaderField(String name, String value) {
-        this(name, value, ROLES.getOrDefault(name, Role.SPECIAL));
+        this(name, value, roleOf(name));
+    }
+
+    private static Role roleOf(String name) {
+        Role known = ROLES.get(name);
+        if (known != null) {
+            return known;
+        }
+        for (int i = 0; i < name.length(); i++) {
+            char letter = name.charAt(i);
+            if (letter <= ' ' || letter >= 0x7f || letter >= 'A' && letter <= 'Z' || letter == ':') {
+                return Role.INVALID;
+            }
+        }
+        return name.isEmpty() ? Role.INVALID : Role.SPECIAL;
+    }
+
+    HeaderField withValue(String newValue) {
+        return new HeaderField(name, newValue, role);
     }
 
     int size() {

@@ -39,15 +39,20 @@ final class HeaderReader {
         end = to;
         tableChanged = false;
         RequestHeaders headers = new RequestHeaders();
+        // Table size updates are valid only before the first field (RFC 7541, section 4.2).
+        while (at < end && isSizeUpdate(block[at])) {
+            table.limit(number(5));
+            tableChanged = true;
+        }
         int dropped = 0;
         while (at < end) {
             HeaderField field = next();
-            if (field != null && dropped == 0 && headers.size() + field.size() <= sizeMax) {
+            if (dropped == 0 && headers.size() + field.size() <= sizeMax) {
                 headers.add(field);
-            } else if (field != null) {
+            } else {
                 dropped += field.size();
                 if (dropped > sizeMax) {
-                    throw new BrokenConnectionException(Http2Error.ENHANCE_YOUR_CALM, "far too many headers");
+                    throw new BrokenConnectionException(Http2Error.ENHANCE_YOUR_CALM, "header list too large");
                 }
             }
         }
@@ -58,35 +63,27 @@ final class HeaderReader {
         return dropped == 0 ? headers : null;
     }
 
-    private @Nullable HeaderField next() throws BrokenConnectionException {
+    private static boolean isSizeUpdate(int first) {
+        return (first & 0xe0) == 0x20;
+    }
+
+    private HeaderField next() throws BrokenConnectionException {
         int first = block[at];
         if (first < 0) {
             return table.get(number(7));
         }
-        if ((first & 0xe0) == 0x20) {
-            table.limit(number(5));
-            tableChanged = true;
-            return null;
+        if (isSizeUpdate(first)) {
+            throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "HPACK table size update after a field");
         }
         boolean remembered = (first & 0x40) != 0;
         int name = number(remembered ? 6 : 4);
         HeaderField field =
-                new HeaderField(name == 0 ? name(text()) : table.get(name).name(), text());
+                name == 0 ? new HeaderField(text(), text()) : table.get(name).withValue(text());
         if (remembered) {
             table.add(field);
             tableChanged = true;
         }
         return field;
-    }
-
-    private static String name(String text) throws BrokenConnectionException {
-        for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            if (letter <= ' ' || letter >= 0x7f || letter >= 'A' && letter <= 'Z' || letter == ':' && i > 0) {
-                throw new BrokenConnectionException(Http2Error.PROTOCOL_ERROR, "a header without a proper name");
-            }
-        }
-        return text;
     }
 
     private String text() throws BrokenConnectionException {
@@ -116,7 +113,7 @@ final class HeaderReader {
                 return number;
             }
         }
-        throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "a header with a number that is too large");
+        throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "HPACK integer too large");
     }
 
     private byte nextByte() throws BrokenConnectionException {
@@ -127,6 +124,6 @@ final class HeaderReader {
     }
 
     private static BrokenConnectionException cutOff() {
-        return new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "a header that is cut off");
+        return new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "truncated header block");
     }
 }

@@ -160,7 +160,7 @@ final class HeaderTable {
                 return found;
             }
         }
-        throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "a header that was never sent");
+        throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "invalid HPACK index");
     }
 
     void add(HeaderField field) {
@@ -189,7 +189,7 @@ final class HeaderTable {
 
     void limit(int newMax) throws BrokenConnectionException {
         if (newMax > BYTES) {
-            throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "a table that is too large");
+            throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "HPACK table size too large");
         }
         bytesMax = newMax;
         shrink(newMax);

@@ -20,18 +20,35 @@ record HttpHead(HttpRequest request, int bytes, long contentLength) {
 
     /** Empty if the request is malformed (RFC 9113, section 8.1.1). */
     static Optional<HttpHead> of(int stream, RequestHeaders headers) {
+        if (headers.path == null
+                || headers.path.value().isEmpty()
+                || headers.text(":scheme").isEmpty()) {
+            return Optional.empty();
+        }
         try {
             Http2Headers checked = new DefaultHttp2Headers();
             for (HeaderField field : headers.fields()) {
+                if (isConnectionSpecific(field)) {
+                    return Optional.empty();
+                }
                 checked.add(AsciiString.of(field.name()), AsciiString.of(field.value()));
             }
             long length =
                     HttpUtil.normalizeAndGetContentLength(checked.getAll(HttpHeaderNames.CONTENT_LENGTH), false, false);
             return Optional.of(
                     new HttpHead(HttpConversionUtil.toHttpRequest(stream, checked, true), headers.size(), length));
-        } catch (Http2Exception | RuntimeException malformed) { // Netty reports a missing path as a null pointer.
+        } catch (Http2Exception | RuntimeException malformed) { // Netty reports a missing method as a null pointer.
             return Optional.empty();
         }
+    }
+
+    /** RFC 9113, section 8.2.2. As in etcd, a gRPC call may have these. */
+    private static boolean isConnectionSpecific(HeaderField field) {
+        return switch (field.name()) {
+            case "keep-alive", "proxy-connection", "transfer-encoding", "upgrade" -> true;
+            case "te" -> !field.value().equalsIgnoreCase("trailers");
+            default -> false;
+        };
     }
 
     /** Whether a body of so many bytes, whole or so far, fits the length that the client has named. */

@@ -92,6 +92,6 @@ final class Huffman {
     }
 
     private static BrokenConnectionException broken() {
-        return new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "a header with a word that no code has");
+        return new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "invalid Huffman code");
     }
 }

@@ -38,7 +38,7 @@ final class OutgoingMessages {
             answer.encodeTo(out);
             out.flush();
         } catch (IOException wrongSize) {
-            throw new UncheckedIOException("an answer has not the size that it said", wrongSize);
+            throw new UncheckedIOException("the encoded response does not have its declared size", wrongSize);
         }
         return pieces.all();
     }

@@ -15,6 +15,11 @@ final class RequestHeaders extends CallHeaders {
 
     private int size;
 
+    private int pseudoHeaders;
+    private boolean hasScheme;
+    private boolean hasAuthority;
+    private boolean malformed;
+
     @Nullable
     HeaderField method;
 
@@ -34,8 +39,17 @@ final class RequestHeaders extends CallHeaders {
         fields.add(field);
         size += field.size();
         switch (field.role()) {
-            case METHOD -> method = field;
-            case PATH -> path = field;
+            case METHOD -> method = addPseudoHeader(field, method != null);
+            case PATH -> path = addPseudoHeader(field, path != null);
+            case SCHEME -> {
+                addPseudoHeader(field, hasScheme);
+                hasScheme = true;
+            }
+            case AUTHORITY -> {
+                addPseudoHeader(field, hasAuthority);
+                hasAuthority = true;
+            }
+            case INVALID -> malformed = true;
             case CONTENT_TYPE -> contentType = field;
             case TIMEOUT -> timeout = field;
             case ENCODING -> encoding = field;
@@ -47,6 +61,22 @@ final class RequestHeaders extends CallHeaders {
                 special.add(field);
             }
         }
+    }
+
+    /** Each may appear once, and only before all regular fields (RFC 9113, section 8.3). */
+    private HeaderField addPseudoHeader(HeaderField field, boolean repeated) {
+        pseudoHeaders++;
+        malformed |= repeated || pseudoHeaders != fields.size();
+        return field;
+    }
+
+    /** Whether these headers break a rule that holds for gRPC calls and for other requests alike. */
+    boolean isMalformed() {
+        return malformed;
+    }
+
+    boolean areValidTrailers() {
+        return !malformed && pseudoHeaders == 0;
     }
 
     List<HeaderField> fields() {

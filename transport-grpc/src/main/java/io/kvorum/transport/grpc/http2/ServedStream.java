@@ -10,6 +10,12 @@ abstract sealed class ServedStream permits GrpcStream, HttpStream {
     /** So many bytes the client takes now. */
     long window;
 
+    /** What {@link #window} would be if nothing had been sent. */
+    private long granted;
+
+    /** Whether the client has sent END_STREAM or RST_STREAM. */
+    boolean endedByClient;
+
     /** Bytes of the stream's own window that the client does not know to be free again. */
     private int unreturned;
 
@@ -18,6 +24,7 @@ abstract sealed class ServedStream permits GrpcStream, HttpStream {
         this.connection = connection;
         this.writer = connection.writer();
         this.window = window;
+        this.granted = window;
     }
 
     /**
@@ -47,13 +54,22 @@ abstract sealed class ServedStream permits GrpcStream, HttpStream {
     /** The stream ends without its whole answer, unless it has ended already. */
     abstract void cancel();
 
-    /** The client wants more, or less if its settings have changed; false if this is more than can be. */
+    /** Changes the send window; false if it overflows. Sends nothing, see {@link #sendWaiting}. */
     final boolean widen(long gain) {
         window += gain;
+        granted += gain;
+        return window <= Integer.MAX_VALUE;
+    }
+
+    final boolean hasSentData() {
+        return window != granted;
+    }
+
+    /** Sends what has waited for the window. */
+    final void sendWaiting() {
         if (canSend()) {
             writer.queue(this);
         }
-        return window <= Integer.MAX_VALUE;
     }
 
     /** Lets the client send as much again. */

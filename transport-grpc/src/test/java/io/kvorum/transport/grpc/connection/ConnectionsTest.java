@@ -269,6 +269,7 @@ class ConnectionsTest {
     void aClientMayHaveGoneBeforeItIsServed() {
         EmbeddedChannel gone = new EmbeddedChannel();
         gone.close();
-        assertThatCode(() -> ConnectionFrames.install(gone, null, null, null)).doesNotThrowAnyException();
+        assertThatCode(() -> ConnectionFrames.install(gone, null, null, null, null))
+                .doesNotThrowAnyException();
     }
 }

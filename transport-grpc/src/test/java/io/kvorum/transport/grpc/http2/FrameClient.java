@@ -40,11 +40,21 @@ final class FrameClient implements AutoCloseable {
         this.socket = socket;
         this.in = new DataInputStream(socket.getInputStream());
         ready.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        settings(settings);
+    }
+
+    /** @param settings pairs of an identifier and its value */
+    FrameClient settings(int... settings) {
         ByteBuffer payload = ByteBuffer.allocate(3 * settings.length);
         for (int i = 0; i < settings.length; i += 2) {
             payload.putShort((short) settings[i]).putInt(settings[i + 1]);
         }
-        frame(Frames.SETTINGS, 0, 0, payload.array());
+        return frame(Frames.SETTINGS, 0, 0, payload.array());
+    }
+
+    /** A frame whose payload is one number: RST_STREAM or WINDOW_UPDATE. */
+    FrameClient number(int type, int stream, int value) {
+        return frame(type, 0, stream, ByteBuffer.allocate(4).putInt(value).array());
     }
 
     FrameClient frame(int type, int flags, int stream, byte... payload) {

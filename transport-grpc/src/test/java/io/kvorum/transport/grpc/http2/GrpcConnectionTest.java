@@ -15,6 +15,7 @@ import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -149,6 +150,38 @@ class GrpcConnectionTest {
             assertThat(refusal.get("grpc-message")).hasToString(text);
             client.call(3, PUT, REQUEST).flush();
             expectAnswer(client);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Upper", "with space", "", ":status", ":path", "connection"})
+    void aMalformedHeaderResetsOnlyItsStream(String name) throws Exception {
+        try (FrameClient client = new FrameClient(node.socket())) {
+            ByteArrayOutputStream block = new ByteArrayOutputStream();
+            block.writeBytes(client.headers(PUT));
+            block.writeBytes(new byte[] {0, (byte) name.length()});
+            block.writeBytes(name.getBytes(StandardCharsets.US_ASCII));
+            block.write(0);
+            client.frame(Frames.HEADERS, Frames.END_HEADERS, 1, block.toByteArray())
+                    .frame(Frames.DATA, Frames.END_STREAM, 1, FrameClient.message(REQUEST))
+                    .call(3, PUT, REQUEST)
+                    .flush();
+            assertThat(client.read(Frames.RESET).number(0)).isEqualTo(Http2Error.PROTOCOL_ERROR.number);
+            expectAnswer(client);
+        }
+    }
+
+    @Test
+    void framesInFlightAreIgnoredAfterTheServerHasEndedTheirStream() throws Exception {
+        try (FrameClient client = new FrameClient(node.socket())) {
+            client.frame(Frames.HEADERS, Frames.END_HEADERS, 1, client.headers(PUT, "grpc-timeout", "1n"))
+                    .flush();
+            assertThat(client.readHeaders().get("grpc-status")).hasToString("4");
+            client.frame(Frames.DATA, 0, 1, FrameClient.message(REQUEST))
+                    .frame(Frames.HEADERS, Frames.END_HEADERS | Frames.END_STREAM, 1)
+                    .frame(Frames.PING, 0, 0, new byte[8])
+                    .flush();
+            assertThat(client.read().type()).isEqualTo(Frames.PING);
         }
     }
 

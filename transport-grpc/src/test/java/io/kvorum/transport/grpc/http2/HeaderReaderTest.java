@@ -95,20 +95,19 @@ class HeaderReaderTest {
         assertThat(reader.read(named, 0, named.length)).as("68,000 bytes").isNull();
         byte[] bomb = new byte[10_000];
         Arrays.fill(bomb, (byte) (0x80 | 62));
-        assertThatThrownBy(() -> read(bomb)).hasMessage("far too many headers");
+        assertThatThrownBy(() -> read(bomb)).hasMessage("header list too large");
     }
 
     @Test
     void brokenBlocksEndTheConnection() {
-        assertThatThrownBy(() -> read((byte) 0x80)).hasMessage("a header that was never sent");
-        assertThatThrownBy(() -> read((byte) (0x80 | 62))).hasMessage("a header that was never sent");
-        assertThatThrownBy(() -> read((byte) 0, (byte) 5, (byte) 'a')).hasMessage("a header that is cut off");
-        assertThatThrownBy(() -> read((byte) 0, (byte) 1, (byte) 'A', (byte) 0))
-                .hasMessage("a header without a proper name");
+        assertThatThrownBy(() -> read((byte) 0x80)).hasMessage("invalid HPACK index");
+        assertThatThrownBy(() -> read((byte) (0x80 | 62))).hasMessage("invalid HPACK index");
+        assertThatThrownBy(() -> read((byte) 0, (byte) 5, (byte) 'a')).hasMessage("truncated header block");
+        assertThatThrownBy(() -> read((byte) 0x82, (byte) 0x20)).hasMessage("HPACK table size update after a field");
         assertThatThrownBy(() -> read((byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff))
-                .hasMessage("a header with a number that is too large");
-        assertThatThrownBy(() -> read((byte) 0x3f, (byte) 0xe2, (byte) 0x1f)).hasMessage("a table that is too large");
+                .hasMessage("HPACK integer too large");
+        assertThatThrownBy(() -> read((byte) 0x3f, (byte) 0xe2, (byte) 0x1f)).hasMessage("HPACK table size too large");
         assertThatThrownBy(() -> read((byte) 0, (byte) 0x84, (byte) -1, (byte) -1, (byte) -1, (byte) -1, (byte) 0))
-                .hasMessage("a header with a word that no code has");
+                .hasMessage("invalid Huffman code");
     }
 }

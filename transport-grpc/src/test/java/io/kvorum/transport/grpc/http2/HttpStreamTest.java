@@ -6,7 +6,9 @@ import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +101,7 @@ final class HttpStreamTest {
         for (int round = 0; round < 30; round++) {
             try (FrameClient client = node.connect(Frames.INITIAL_WINDOW_SIZE, 100)) {
                 int next = 1;
+                Set<Integer> ended = new HashSet<>();
                 for (int step = 0; step < 200; step++) {
                     int stream = Math.max(1, next - 2 - 2 * random.nextInt(3));
                     switch (step == 0 ? 0 : random.nextInt(6)) {
@@ -106,15 +109,28 @@ final class HttpStreamTest {
                             begin(client, next, random.nextInt(4) == 0 ? "/early" : "/");
                             next += 2;
                         }
-                        case 1 -> client.frame(Frames.RESET, 0, stream, number(Http2Error.CANCEL.number));
+                        case 1 -> {
+                            client.frame(Frames.RESET, 0, stream, number(Http2Error.CANCEL.number));
+                            ended.add(stream);
+                        }
                         case 2 -> client.frame(Frames.WINDOW_UPDATE, 0, stream, number(random.nextInt(4) * 100));
-                        case 3 -> client.frame(Frames.HEADERS, Frames.END_HEADERS | Frames.END_STREAM, stream);
-                        default ->
+                        case 3 -> {
+                            // HEADERS on a stream that the client has closed are a connection error.
+                            if (ended.add(stream)) {
+                                client.frame(Frames.HEADERS, Frames.END_HEADERS | Frames.END_STREAM, stream);
+                            }
+                        }
+                        default -> {
+                            boolean last = random.nextInt(3) == 0;
                             client.frame(
                                     Frames.DATA,
-                                    random.nextInt(3) == 0 ? Frames.END_STREAM : 0,
+                                    last ? Frames.END_STREAM : 0,
                                     stream,
                                     new byte[random.nextInt(3) * 90]);
+                            if (last) {
+                                ended.add(stream);
+                            }
+                        }
                     }
                 }
                 expectEcho(client, next);

@@ -1,10 +1,12 @@
 package io.kvorum.transport.netty.tls;
 
+import io.kvorum.transport.netty.socket.LingeringClose;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.PendingWriteQueue;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -13,6 +15,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -114,19 +117,20 @@ final class TlsEntrance extends ChannelDuplexHandler {
             return;
         }
         SslHandler handler = handler(current);
-        LastWord lastWord = new LastWord();
-        LastWord.Silence silence = new LastWord.Silence();
+        // Lets the other side read the alert if the handshake fails.
+        LingeringClose lingering = new LingeringClose(Duration.ofSeconds(1));
+        CloseOnFailure silence = new CloseOnFailure();
         handler.handshakeFuture().addListener(done -> {
             timeout.cancel(false);
             if (done.isSuccess()) {
-                remove(lastWord);
+                remove(lingering);
                 remove(silence);
                 listener.accepted(handler.engine().getSession());
             } else {
                 reject(done.cause());
             }
         });
-        context.pipeline().addBefore(context.name(), null, lastWord);
+        context.pipeline().addBefore(context.name(), null, lingering);
         context.pipeline().addAfter(context.name(), null, silence);
         context.pipeline().replace(this, null, handler);
         channel().config().setAutoRead(true);
@@ -188,6 +192,14 @@ final class TlsEntrance extends ChannelDuplexHandler {
         writes.removeAndFailAll(new ClosedChannelException());
         if (kept != null) {
             kept.release();
+        }
+    }
+
+    /** Above TLS during the handshake: its failure has been reported, and reaches the pipeline while the connection lingers. */
+    private static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable reported) {
+            ctx.close();
         }
     }
 }

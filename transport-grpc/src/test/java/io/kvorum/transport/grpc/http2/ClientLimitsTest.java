@@ -1,0 +1,120 @@
+package io.kvorum.transport.grpc.http2;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.kvorum.tck.client.ScriptedServices;
+import io.kvorum.transport.grpc.TestNode;
+import io.kvorum.transport.grpc.http2.FrameClient.Frame;
+import java.net.SocketTimeoutException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The abuse limits on real connections: what ordinary clients do stays within them. */
+final class ClientLimitsTest {
+    private static final String PUT = "/etcdserverpb.KV/Put";
+    private static final int CANCEL = Http2Error.CANCEL.number;
+
+    private static void expectStillServed(TestNode node, FrameClient client, int stream) throws Exception {
+        node.services.onRange((request, reply) -> reply.complete(ScriptedServices.found("k", "v")));
+        client.call(stream, "/etcdserverpb.KV/Range", new byte[0]).flush();
+        Frame frame = client.read();
+        while (frame.type() != Frames.DATA || frame.stream() != stream) {
+            assertThat(frame.type()).as("frame type").isNotEqualTo(Frames.GO_AWAY);
+            frame = client.read();
+        }
+    }
+
+    /** Go's {@code KeepAliveOnce} opens a stream, reads one response and resets the stream. */
+    @ParameterizedTest
+    @EnumSource
+    void streamsMayBeResetAfterTheirFirstResponse(Stack stack) throws Exception {
+        int batch = 500;
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            client.number(Frames.WINDOW_UPDATE, 0, 1 << 30);
+            int next = 1;
+            for (int round = 0; round < 22; round++) {
+                for (int i = 0; i < batch; i++) {
+                    client.call(next + 2 * i, "/grpc.health.v1.Health/Watch", new byte[0]);
+                }
+                client.flush();
+                for (int i = 0; i < batch; i++) {
+                    client.number(Frames.RESET, client.read(Frames.DATA).stream(), CANCEL);
+                }
+                next += 2 * batch;
+            }
+            expectStillServed(node, client, next);
+        }
+    }
+
+    /** Netty's client resets a stream again for each frame that was in flight when it cancelled the call. */
+    @ParameterizedTest
+    @EnumSource
+    void aClosedStreamMayBeResetRepeatedly(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            client.frame(Frames.HEADERS, Frames.END_HEADERS, 1, client.headers(PUT));
+            for (int i = 0; i < 20_000; i++) {
+                client.number(Frames.RESET, 1, CANCEL);
+            }
+            expectStillServed(node, client, 3);
+        }
+    }
+
+    /** After a pause, the server reads each call together with the reset that followed its timeout. */
+    @ParameterizedTest
+    @EnumSource
+    void callsMayTimeOutWhileTheServerIsPaused(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            node.services.onPut((request, reply) -> {});
+            int stream = 1;
+            for (int i = 0; i < 12_000; i++, stream += 2) {
+                client.call(stream, PUT, new byte[0], "grpc-timeout", "1H").number(Frames.RESET, stream, CANCEL);
+            }
+            expectStillServed(node, client, stream);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anEndlessSeriesOfRapidResetsClosesTheConnection(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            for (int stream = 1; stream < 300_000; stream += 2) {
+                client.frame(Frames.HEADERS, Frames.END_HEADERS, stream, client.headers(PUT))
+                        .number(Frames.RESET, stream, CANCEL);
+            }
+            assertThatIOException()
+                    .isThrownBy(() ->
+                            client.frame(Frames.PING, 0, 0, new byte[8]).flush().read(Frames.PING))
+                    .isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    /** Each change visits every open stream. Twenty thousand of them exceed the limit at any speed of the machine. */
+    @ParameterizedTest
+    @EnumSource
+    void constantWindowChangesOverManyStreamsCloseTheConnection(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            int streams = 2_000;
+            for (int i = 0; i < streams; i++) {
+                client.frame(Frames.HEADERS, Frames.END_HEADERS, 2 * i + 1, client.headers(PUT));
+            }
+            assertThatIOException()
+                    .isThrownBy(() -> {
+                        for (int i = 0; i < 20_000; i++) {
+                            if (i % 100 == 0) {
+                                // Not only idle frames, which have a limit of their own.
+                                client.frame(Frames.DATA, 0, 2 * (i / 100) + 1, (byte) 0);
+                            }
+                            client.settings(Frames.INITIAL_WINDOW_SIZE, i);
+                        }
+                        client.frame(Frames.PING, 0, 0, new byte[8]).flush().read(Frames.PING);
+                    })
+                    .isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+}

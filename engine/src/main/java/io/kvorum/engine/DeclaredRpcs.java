@@ -41,7 +41,7 @@ record DeclaredRpcs(CallGate calls) {
         }
         Rpc.BothWays<S, Q, A> stream = (Rpc.BothWays<S, Q, A>) rpc.call();
         return (Rpc.BothWays<S, Q, A>) (service, context, sink) -> {
-            HeldStream<Q> held = new HeldStream<>(sink) {};
+            HeldStream<Q> held = new HeldStream<>(context, sink) {};
             calls.admit(
                     context,
                     rpc.need(),

@@ -2,9 +2,11 @@ package io.kvorum.engine;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.ClientStream;
+import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.engine.stream.StreamBacklog;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +17,12 @@ import java.util.List;
 abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     private static final int BYTES_MAX = 1 << 20;
 
+    /** Estimated heap of a kept request, besides its serialized size. */
+    private static final int REQUEST_BYTES = 256;
+
     private final Sink<?> sink;
+    private final StreamBacklog backlog;
+    private volatile Runnable demandSignal = () -> {};
 
     /** Set when all that was kept has been said. */
     private volatile ClientStream<Q> begun;
@@ -27,12 +34,15 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     private boolean halfClosed;
     private boolean closed;
 
-    HeldStream(Sink<?> sink) {
+    HeldStream(RequestContext context, Sink<?> sink) {
+        this.backlog = new StreamBacklog(context.memory());
         this.sink = sink;
     }
 
     /** Goes on with the stream itself. Once. */
     final synchronized void begin(ClientStream<Q> stream) {
+        stream.onDemand(() -> demandSignal.run());
+        backlog.close();
         said.forEach(stream::request);
         said.clear();
         if (halfClosed) {
@@ -42,6 +52,18 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
             stream.close();
         }
         begun = stream;
+        demandSignal.run();
+    }
+
+    @Override
+    public final boolean hasDemand() {
+        ClientStream<Q> stream = begun;
+        return stream == null ? backlog.hasDemand() : stream.hasDemand();
+    }
+
+    @Override
+    public final void onDemand(Runnable signal) {
+        demandSignal = signal;
     }
 
     @Override
@@ -59,8 +81,9 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     private synchronized ClientStream<Q> hold(Q request) {
         if (begun == null && !closed) {
             saidBytes += request.getSerializedSize();
-            if (saidBytes > BYTES_MAX) {
+            if (saidBytes > BYTES_MAX || !backlog.add(REQUEST_BYTES + request.getSerializedSize())) {
                 closed = true;
+                backlog.close();
                 said.clear();
                 sink.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
             } else {
@@ -81,6 +104,7 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     @Override
     public final synchronized void close() {
         closed = true;
+        backlog.close();
         said.clear();
         if (begun != null) {
             begun.close();

@@ -100,12 +100,12 @@ final class LeaseService implements Lease {
 
     @Override
     public KeepAliveStream keepAlive(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
-        HeldRenewals stream = new HeldRenewals(sink);
+        HeldRenewals stream = new HeldRenewals(context, sink);
         calls.admit(
                 context,
                 LeaseKeepAliveRequest.getDefaultInstance(),
                 CallGate.refusing(sink),
-                caller -> stream.begin(reads.keepAlive(lease -> requireWrite(context, lease), sink)));
+                caller -> stream.begin(reads.keepAlive(context.memory(), lease -> requireWrite(context, lease), sink)));
         return stream;
     }
 
@@ -162,8 +162,8 @@ final class LeaseService implements Lease {
     }
 
     private static final class HeldRenewals extends HeldStream<LeaseKeepAliveRequest> implements KeepAliveStream {
-        HeldRenewals(Sink<LeaseKeepAliveResponse> sink) {
-            super(sink);
+        HeldRenewals(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
+            super(context, sink);
         }
     }
 }

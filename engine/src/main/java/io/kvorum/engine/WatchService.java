@@ -14,7 +14,7 @@ import io.kvorum.engine.watch.WatchGuard;
 record WatchService(CallGate calls, Watch hub) implements Watch {
     @Override
     public WatchStream open(RequestContext context, Sink<WatchAnswer> sink) {
-        HeldWatches stream = new HeldWatches(sink);
+        HeldWatches stream = new HeldWatches(context, sink);
         // A wrong token is told per watcher, and the stream goes on (R168).
         calls.awaitToken(context, CallGate.refusing(sink), () -> stream.begin(hub.open(context, sink)));
         return stream;
@@ -33,8 +33,8 @@ record WatchService(CallGate calls, Watch hub) implements Watch {
     }
 
     private static final class HeldWatches extends HeldStream<WatchRequest> implements WatchStream {
-        HeldWatches(Sink<WatchAnswer> sink) {
-            super(sink);
+        HeldWatches(RequestContext context, Sink<WatchAnswer> sink) {
+            super(context, sink);
         }
     }
 }

@@ -43,6 +43,11 @@ final class LineClient implements TransportClient {
     }
 
     @Override
+    public void addWatcher(String key) throws IOException {
+        send("watch " + key);
+    }
+
+    @Override
     public String read() throws IOException {
         String line = in.readLine();
         if (line == null) {

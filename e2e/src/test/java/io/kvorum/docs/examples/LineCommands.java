@@ -60,6 +60,7 @@ final class LineCommands {
 
     /** What the stream says to it follows in lines of its own. */
     private <Q> void send(ClientCall call, ClientStream<Q> stream, Q request) {
+        client.awaitDemand(stream);
         client.answer(call, "ok");
         stream.request(request);
     }
@@ -110,6 +111,7 @@ final class LineCommands {
                     .keepAlive(
                             streams,
                             client.sink(renewed -> "lease " + renewed.getID() + " has " + renewed.getTTL() + " s"));
+            renewals.onDemand(client::signalDemand);
         }
         return renewals;
     }
@@ -124,6 +126,7 @@ final class LineCommands {
     private WatchStream changes() {
         if (changes == null) {
             changes = find(Watch.class).open(streams, client.sink(LineCommands::lines));
+            changes.onDemand(client::signalDemand);
         }
         return changes;
     }

@@ -1,6 +1,7 @@
 package io.kvorum.docs.examples;
 
 // region page
+import io.kvorum.api.ClientStream;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
@@ -29,6 +30,7 @@ final class LineConnection {
     private final Socket socket;
     private final ClientTransportContext context;
     private final Semaphore turn = new Semaphore(1, true);
+    private final Semaphore demand = new Semaphore(0);
     private final ClientCall streams;
     private final LineCommands commands;
     private ClientCall call;
@@ -166,6 +168,17 @@ final class LineConnection {
         };
     }
 
+    /** Blocks the reading thread, and with it the client, until the stream wants a request (CLI-13). */
+    void awaitDemand(ClientStream<?> stream) {
+        while (!stream.hasDemand() && !socket.isClosed()) {
+            demand.acquireUninterruptibly();
+        }
+    }
+
+    void signalDemand() {
+        demand.release();
+    }
+
     /** Waits for the call under way, up to a reading of the node's clock (CLI-8). */
     void drain(long end) {
         try {
@@ -181,6 +194,7 @@ final class LineConnection {
         try {
             socket.close();
             turn.release();
+            demand.release();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

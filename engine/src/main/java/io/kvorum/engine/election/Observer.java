@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.RangeResponse;
@@ -19,9 +20,13 @@ import java.util.Queue;
 /**
  * Tells who leads, and each change of that (R376). Everything runs on the call's home executor.
  *
- * <p>Bound: the changes of one answer of the watch; the next one waits until the client has taken these.
+ * <p>Bound: the changes of one answer of the watch; the next one waits until the client has taken these. Those that the sink refuses
+ * are charged to the call, and the stream fails if there is no memory for them.
  */
 final class Observer {
+    /** Estimated heap of a response, besides its serialized size. */
+    private static final int RESPONSE_BYTES = 256;
+
     private final QueueKeys keys;
     private final RequestContext call;
     private final RequestContext caller;
@@ -30,6 +35,7 @@ final class Observer {
     private final Queue<LeaderResponse> untold = new ArrayDeque<>();
     private volatile boolean behind;
     private KeyWatch watch;
+    private long taken;
     private boolean over;
 
     Observer(QueueKeys keys, RequestContext call, ByteString name, Sink<LeaderResponse> sink) {
@@ -120,12 +126,34 @@ final class Observer {
         while (!untold.isEmpty() && sink.offer(untold.peek())) {
             untold.poll();
         }
+        if (!chargeUntold()) {
+            untold.clear();
+            fail(ErrorCode.TOO_MANY_REQUESTS.exception());
+            return;
+        }
         if (behind && untold.isEmpty()) {
             behind = false;
             if (watch != null) {
                 watch.wake();
             }
         }
+    }
+
+    /** Once for each batch: a batch only shrinks, and its responses may share their bytes until the last one is sent. */
+    private boolean chargeUntold() {
+        if (untold.isEmpty()) {
+            call.memory().give(taken);
+            taken = 0;
+        } else if (taken == 0) {
+            long bytes = untold.stream()
+                    .mapToLong(response -> RESPONSE_BYTES + response.getSerializedSize())
+                    .sum();
+            if (!call.memory().take(bytes)) {
+                return false;
+            }
+            taken = bytes;
+        }
+        return true;
     }
 
     private void fail(KvorumException failure) {

@@ -1,5 +1,6 @@
 package io.kvorum.engine.lease;
 
+import io.kvorum.api.CallMemory;
 import io.kvorum.api.KeepAliveStream;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
@@ -42,10 +43,11 @@ public final class LeaseReads {
     /**
      * Opens a stream of renewals (R124-R129).
      *
+     * @param memory is charged for the requests that wait
      * @param permission throws {@link KvorumException} if the client may not renew a lease; any thread
      */
-    public KeepAliveStream keepAlive(LongConsumer permission, Sink<LeaseKeepAliveResponse> sink) {
-        return RenewalStream.open(permission, new LeaseRenewal(table, clock, authority), header, sink);
+    public KeepAliveStream keepAlive(CallMemory memory, LongConsumer permission, Sink<LeaseKeepAliveResponse> sink) {
+        return RenewalStream.open(memory, permission, new LeaseRenewal(table, clock, authority), header, sink);
     }
 
     /** Tells the time left (R130). */

@@ -1,5 +1,6 @@
 package io.kvorum.engine.lease;
 
+import io.kvorum.api.CallMemory;
 import io.kvorum.api.KeepAliveStream;
 import io.kvorum.api.Sink;
 import io.kvorum.api.answer.Header;
@@ -8,6 +9,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.kvorum.engine.stream.StreamBacklog;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
@@ -25,6 +27,10 @@ final class RenewalStream implements KeepAliveStream {
     /** Requests that may wait. */
     static final int WAITING_MAX = 1 << 17;
 
+    /** Estimated heap of a queued request. */
+    private static final int REQUEST_BYTES = 64;
+
+    private final StreamBacklog backlog;
     private final LongConsumer permission;
     private final LeaseRenewal renewal;
     private final Supplier<Header> header;
@@ -47,7 +53,12 @@ final class RenewalStream implements KeepAliveStream {
     private boolean over;
 
     private RenewalStream(
-            LongConsumer permission, LeaseRenewal renewal, Supplier<Header> header, Sink<LeaseKeepAliveResponse> sink) {
+            CallMemory memory,
+            LongConsumer permission,
+            LeaseRenewal renewal,
+            Supplier<Header> header,
+            Sink<LeaseKeepAliveResponse> sink) {
+        this.backlog = new StreamBacklog(memory);
         this.permission = permission;
         this.renewal = renewal;
         this.header = header;
@@ -55,18 +66,22 @@ final class RenewalStream implements KeepAliveStream {
     }
 
     static RenewalStream open(
-            LongConsumer permission, LeaseRenewal renewal, Supplier<Header> header, Sink<LeaseKeepAliveResponse> sink) {
-        RenewalStream stream = new RenewalStream(permission, renewal, header, sink);
+            CallMemory memory,
+            LongConsumer permission,
+            LeaseRenewal renewal,
+            Supplier<Header> header,
+            Sink<LeaseKeepAliveResponse> sink) {
+        RenewalStream stream = new RenewalStream(memory, permission, renewal, header, sink);
         sink.onReady(stream::work);
         return stream;
     }
 
     @Override
     public void request(LeaseKeepAliveRequest request) {
-        if (halfClosed || closed) {
+        if (halfClosed || closed || failure != null) {
             return;
         }
-        if (waiting.incrementAndGet() > WAITING_MAX) {
+        if (waiting.incrementAndGet() > WAITING_MAX || !backlog.add(REQUEST_BYTES)) {
             failure = KvorumException.withText(
                     StatusCode.RESOURCE_EXHAUSTED,
                     "too many keepalive requests whose responses the client has not read",
@@ -75,6 +90,16 @@ final class RenewalStream implements KeepAliveStream {
             requests.add(request.getID());
         }
         work();
+    }
+
+    @Override
+    public boolean hasDemand() {
+        return backlog.hasDemand();
+    }
+
+    @Override
+    public void onDemand(Runnable signal) {
+        backlog.onDemand(signal);
     }
 
     @Override
@@ -105,6 +130,7 @@ final class RenewalStream implements KeepAliveStream {
         if (closed) {
             over = true;
             requests.clear();
+            backlog.close();
             return false;
         }
         if (failure != null) {
@@ -118,6 +144,7 @@ final class RenewalStream implements KeepAliveStream {
             return halfClosed && requests.isEmpty() && end();
         }
         waiting.decrementAndGet();
+        backlog.remove(REQUEST_BYTES);
         begin(lease);
         return true;
     }
@@ -161,6 +188,7 @@ final class RenewalStream implements KeepAliveStream {
     private boolean end() {
         over = true;
         requests.clear();
+        backlog.close();
         if (failure != null) {
             sink.fail(failure);
         } else {

@@ -143,7 +143,9 @@ public final class WatchHub implements Watch {
                 }
             });
             tell(session, Kind.OPENED, null, sink);
+            return session;
         }
+        session.backlog().close();
         return session;
     }
 
@@ -275,8 +277,11 @@ public final class WatchHub implements Watch {
         switch (one.kind) {
             case OPENED -> throw new IllegalStateException("a stream was opened twice");
             case REQUEST -> {
-                session.countHandled();
-                handle(session, one.request);
+                // A cancelled call has returned its memory, so its queued requests must go quickly.
+                if (!session.context().cancelled()) {
+                    handle(session, one.request);
+                }
+                session.countHandled(one.request);
                 if (session.outbox().overdrawn()) {
                     end(session, flooded());
                 }
@@ -300,7 +305,8 @@ public final class WatchHub implements Watch {
             homesInOrder.add(home);
         }
         home.addStream();
-        session.attach(new StreamOutbox(sink, home, limits, memory, () -> tell(session, Kind.ROOM, null)));
+        session.attach(
+                new StreamOutbox(sink, home, limits, memory, session.backlog(), () -> tell(session, Kind.ROOM, null)));
         sessions.add(session);
     }
 
@@ -351,7 +357,9 @@ public final class WatchHub implements Watch {
 
     private static KvorumException flooded() {
         return KvorumException.withText(
-                StatusCode.RESOURCE_EXHAUSTED, "too many watch requests without reading the answers", Retry.SAFE);
+                StatusCode.RESOURCE_EXHAUSTED,
+                "too many pending watch requests: read the responses before sending more",
+                Retry.SAFE);
     }
 
     private void tell(WatchSession session, Kind kind, WatchRequest request) {

@@ -6,6 +6,7 @@ import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.answer.Header;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.engine.stream.StreamBacklog;
 import io.kvorum.engine.watch.delivery.StreamOutbox;
 import io.kvorum.engine.watch.delivery.WatchLimits;
 import io.kvorum.spi.runtime.Cancellable;
@@ -21,7 +22,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * #request} and {@link #close}.
  */
 final class WatchSession implements WatchStream {
+    /** Estimated heap of a queued request, besides its serialized size. */
+    private static final int REQUEST_BYTES = 256;
+
     private final RequestContext context;
+    private final StreamBacklog backlog;
     private final StreamInbox inbox;
     private final WatchLimits limits;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
@@ -49,6 +54,7 @@ final class WatchSession implements WatchStream {
 
     WatchSession(RequestContext context, StreamInbox inbox, WatchLimits limits) {
         this.context = context;
+        this.backlog = new StreamBacklog(context.memory());
         this.inbox = inbox;
         this.limits = limits;
     }
@@ -67,7 +73,7 @@ final class WatchSession implements WatchStream {
         if (cutOff) {
             return;
         }
-        if (requested - handled >= limits.unansweredMax()) {
+        if (requested - handled >= limits.unansweredMax() || !backlog.add(cost(request))) {
             cutOff = true;
             inbox.flooded(this);
             return;
@@ -76,13 +82,32 @@ final class WatchSession implements WatchStream {
         inbox.request(this, request);
     }
 
+    private static long cost(WatchRequest request) {
+        return REQUEST_BYTES + request.getSerializedSize();
+    }
+
+    @Override
+    public boolean hasDemand() {
+        return backlog.hasDemand();
+    }
+
+    @Override
+    public void onDemand(Runnable signal) {
+        backlog.onDemand(signal);
+    }
+
     @Override
     public void close() {
         inbox.closed(this);
     }
 
-    void countHandled() {
+    void countHandled(WatchRequest request) {
         handled++;
+        backlog.remove(cost(request));
+    }
+
+    StreamBacklog backlog() {
+        return backlog;
     }
 
     /** Any thread: true if nobody has noted it yet. */
@@ -114,6 +139,7 @@ final class WatchSession implements WatchStream {
 
     void setClosed() {
         open = false;
+        backlog.close();
         watchers.clear();
         parked.clear();
     }

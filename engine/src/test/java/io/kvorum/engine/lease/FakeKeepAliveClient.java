@@ -1,5 +1,6 @@
 package io.kvorum.engine.lease;
 
+import io.kvorum.api.CallMemory;
 import io.kvorum.api.KeepAliveStream;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.KvorumException;
@@ -18,7 +19,15 @@ final class FakeKeepAliveClient implements Sink<LeaseKeepAliveResponse> {
     KvorumException failure;
 
     FakeKeepAliveClient(LeaseReads reads) {
-        stream = reads.keepAlive(lease -> {}, this);
+        this(reads, CallMemory.UNBOUNDED);
+    }
+
+    FakeKeepAliveClient(LeaseReads reads, CallMemory memory) {
+        stream = reads.keepAlive(memory, lease -> {}, this);
+    }
+
+    KeepAliveStream stream() {
+        return stream;
     }
 
     void renew(long lease) {

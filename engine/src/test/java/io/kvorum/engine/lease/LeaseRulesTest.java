@@ -7,11 +7,14 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.LeaseStatus;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.kvorum.spi.client.BudgetedCallMemory;
+import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.state.lease.LeaseRules;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,6 +79,29 @@ class LeaseRulesTest {
         assertThat(world.revoke(2)).containsExactly(utf8("b"));
         assertThatThrownBy(() -> world.revoke(2)).hasMessage(ErrorCode.LEASE_NOT_FOUND.text());
         assertThat(world.rows.size()).isZero();
+    }
+
+    @Test
+    void unreadResponsesStopTheDemandForRenewalsAndAreBoundedByTheBudget() {
+        world.clock.onLeading(3);
+        MemoryBudget budget = new MemoryBudget(1 << 20);
+        FakeKeepAliveClient client = new FakeKeepAliveClient(world.reads, new BudgetedCallMemory(budget));
+        client.setReading(false);
+        for (int i = 0; i < 1_000; i++) {
+            client.renew(1);
+        }
+        assertThat(client.stream().hasDemand()).isFalse();
+
+        client.setReading(true);
+        assertThat(client.answers).hasSize(1_000);
+        assertThat(client.stream().hasDemand()).isTrue();
+
+        client.setReading(false);
+        for (int i = 0; i < 20_000; i++) {
+            client.renew(1);
+        }
+        assertThat(client.failure.status()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
+        assertThat(budget.taken()).isZero();
     }
 
     @Test

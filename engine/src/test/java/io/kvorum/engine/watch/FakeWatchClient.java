@@ -62,6 +62,10 @@ final class FakeWatchClient implements Sink<WatchAnswer> {
         stream.request(WatchRequest.getDefaultInstance());
     }
 
+    WatchStream stream() {
+        return stream;
+    }
+
     void close() {
         stream.close();
     }

@@ -18,6 +18,7 @@
  * <tr><td>CLI-11</td><td>A request that is too large, or for which clients have no memory left, does not reach its service.</td></tr>
  * <tr><td>CLI-12</td><td>What a call has taken of the clients' memory is given back when its answer has left or its client has
  * gone.</td></tr>
+ * <tr><td>CLI-13</td><td>While a stream has no demand, its requests are not passed on and the transport stops reading them.</td></tr>
  * </table>
  */
 package io.kvorum.spi.client;

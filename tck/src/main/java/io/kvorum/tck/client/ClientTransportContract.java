@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every client transport does (CLI-1 to CLI-12), as its clients and the services see it. Extend it, name your factory, give
+ * What every client transport does (CLI-1 to CLI-13), as its clients and the services see it. Extend it, name your factory, give
  * a client that speaks your protocol, and run it. There is no engine: {@link ScriptedServices} answer.
  *
  * <p>An instance serves one test; {@link #factory()} is called once for it.
@@ -521,5 +521,33 @@ public abstract class ClientTransportContract {
         next(held).complete(ScriptedServices.found("k", "too-late"));
         assertThat(context.memory().take(LARGE)).as("after the end").isFalse();
         assertThat(node.memory().taken()).isZero();
+    }
+
+    @Test
+    void optional_cli13_aStreamWithoutDemandIsNotRead() throws Exception {
+        ClientNode node = serving();
+        TransportClient client = client(node);
+        client.addWatcher("first");
+        ScriptedWatch watch = next(node.services().watches());
+        next(watch.calls());
+        watch.setDemand(0);
+
+        RequestFlood flood = RequestFlood.start(client);
+        assertThat(flood.stalls())
+                .as("the client is blocked because the server has stopped reading")
+                .isTrue();
+        assertThat(watch.calls().size()).as("requests passed on without demand").isZero();
+        assertServed(node);
+
+        watch.setDemand(1);
+        assertThat(next(watch.calls())).isEqualTo("CREATE_REQUEST");
+        int rest = flood.stop() - 1;
+        watch.setDemand(rest);
+        for (int i = 0; i < rest; i++) {
+            assertThat(next(watch.calls())).as("request %d after the pause", i).isEqualTo("CREATE_REQUEST");
+        }
+        assertThat(watch.unwantedRequests())
+                .as("requests passed on without demand")
+                .isZero();
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A watch stream that a client has opened, as the service has it. */
 public final class ScriptedWatch implements WatchStream {
@@ -22,6 +23,10 @@ public final class ScriptedWatch implements WatchStream {
     private final Sink<WatchAnswer> sink;
     private final Semaphore signals = new Semaphore(0);
     private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+
+    private final AtomicLong demand = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong unwanted = new AtomicLong();
+    private volatile Runnable demandSignal = () -> {};
 
     ScriptedWatch(RequestContext context, Sink<WatchAnswer> sink) {
         this.context = context;
@@ -67,7 +72,31 @@ public final class ScriptedWatch implements WatchStream {
 
     @Override
     public void request(WatchRequest request) {
+        if (demand.getAndDecrement() <= 0) {
+            unwanted.incrementAndGet();
+        }
         calls.add(request.getRequestUnionCase().name());
+    }
+
+    /** From now on the stream has demand for exactly this many requests. Initially there is no limit. */
+    public void setDemand(long requests) {
+        demand.set(requests);
+        demandSignal.run();
+    }
+
+    /** The number of requests that arrived while there was no demand. */
+    public long unwantedRequests() {
+        return unwanted.get();
+    }
+
+    @Override
+    public boolean hasDemand() {
+        return demand.get() > 0;
+    }
+
+    @Override
+    public void onDemand(Runnable signal) {
+        demandSignal = signal;
     }
 
     @Override

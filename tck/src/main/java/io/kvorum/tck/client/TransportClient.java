@@ -52,4 +52,12 @@ public interface TransportClient extends AutoCloseable {
     /** Hangs up without a word, whatever is under way. Any thread; may be repeated. */
     @Override
     void close();
+
+    /**
+     * Sends one more create request on this client's watch stream, which the first call opens. Blocks while the server does not read;
+     * {@link #close} ends the wait. A client that is used this way is not asked for anything else, not even to read.
+     */
+    default void addWatcher(String key) throws IOException {
+        Assumptions.abort("this client sends only one request per stream");
+    }
 }

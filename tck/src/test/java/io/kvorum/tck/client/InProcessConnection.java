@@ -12,6 +12,8 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.WatchCreateRequest;
+import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.client.ClientTransportContext;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -36,6 +39,7 @@ final class InProcessConnection implements TransportClient {
     private Optional<String> token = Optional.empty();
     private Optional<Duration> timeout = Optional.empty();
     private Runnable early = () -> {};
+    private final Semaphore demand = new Semaphore(0);
     private ClientCall call;
     private WatchStream watch;
     private InProcessSink sink;
@@ -147,6 +151,23 @@ final class InProcessConnection implements TransportClient {
     }
 
     @Override
+    public void addWatcher(String key) throws IOException {
+        if (watch == null) {
+            watch(key);
+            watch.onDemand(demand::release);
+        }
+        while (!watch.hasDemand()) {
+            demand.acquireUninterruptibly();
+            if (said.contains(HANGS_UP)) {
+                throw new IOException("the server has hung up");
+            }
+        }
+        watch.request(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)))
+                .build());
+    }
+
+    @Override
     @SuppressWarnings("ReferenceEquality") // that very message is the last one
     public String read() throws IOException {
         try {
@@ -202,6 +223,7 @@ final class InProcessConnection implements TransportClient {
     /** The server's side ends the connection: what was said can still be read. */
     void hangUp() {
         said.add(HANGS_UP);
+        demand.release();
         ClientCall ended;
         synchronized (this) {
             ended = call;

@@ -62,7 +62,7 @@ final class WrongClientTransport implements ClientTransport {
 
     private WatchStream open(Watch watch, RequestContext context, Sink<WatchAnswer> sink) {
         WatchStream stream = watch.open(context, new WrongSink(sink, flaw));
-        if (flaw != ClientFlaw.CLI_2_LEAVES_WATCHES_OPEN) {
+        if (flaw != ClientFlaw.CLI_2_LEAVES_WATCHES_OPEN && flaw != ClientFlaw.CLI_13_IGNORES_DEMAND) {
             return stream;
         }
         return new WatchStream() {
@@ -72,7 +72,11 @@ final class WrongClientTransport implements ClientTransport {
             }
 
             @Override
-            public void close() {}
+            public void close() {
+                if (flaw != ClientFlaw.CLI_2_LEAVES_WATCHES_OPEN) {
+                    stream.close();
+                }
+            }
         };
     }
 

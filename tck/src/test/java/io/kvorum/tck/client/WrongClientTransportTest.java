@@ -184,6 +184,12 @@ class WrongClientTransportTest {
         }
     }
 
+    static class Cli13IgnoresDemand extends Wrong {
+        Cli13IgnoresDemand() {
+            super(ClientFlaw.CLI_13_IGNORES_DEMAND);
+        }
+    }
+
     @TestFactory
     Stream<DynamicTest> eachFlawIsNoticed() {
         return Stream.of(
@@ -212,7 +218,8 @@ class WrongClientTransportTest {
                 notices(Cli11CountsNoMemory.class, "required_cli11_aRequestWithoutMemoryDoesNotReachItsService"),
                 notices(Cli11CountsNoMemory.class, "required_cli12_whatTheServiceTookIsGivenBackWhenTheAnswerHasLeft"),
                 notices(Cli12KeepsMemory.class, "required_cli12_whatTheServiceTookIsGivenBackWhenTheAnswerHasLeft"),
-                notices(Cli12KeepsMemory.class, "required_cli12_anAbortedCallKeepsNothing"));
+                notices(Cli12KeepsMemory.class, "required_cli12_anAbortedCallKeepsNothing"),
+                notices(Cli13IgnoresDemand.class, "optional_cli13_aStreamWithoutDemandIsNotRead"));
     }
 
     private static DynamicTest notices(Class<?> wrong, String test) {

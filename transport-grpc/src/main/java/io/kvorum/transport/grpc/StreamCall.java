@@ -6,8 +6,10 @@ import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.transport.grpc.wire.Demand;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.grpc.wire.Inbound;
+import io.kvorum.transport.netty.CallAccount;
 
 /**
  * A call with a stream of answers, and one request or many.
@@ -15,7 +17,7 @@ import io.kvorum.transport.grpc.wire.Inbound;
  * @param <Q> a request
  * @param <A> an answer
  */
-final class StreamCall<Q, A> extends GrpcCall<Q, A> {
+final class StreamCall<Q, A> extends GrpcCall<Q, A> implements Demand {
     /** A method of a service. */
     @FunctionalInterface
     interface Method<Q, A> {
@@ -27,6 +29,7 @@ final class StreamCall<Q, A> extends GrpcCall<Q, A> {
     private final boolean keepsRequest;
     private ClientStream<Q> client;
     private boolean left;
+    private Runnable resume = () -> {};
 
     /** @param keepsRequest whether there is only one request, which is needed until the end */
     StreamCall(Exchange<A> exchange, CallEnvironment environment, MethodMetrics metrics, boolean keepsRequest) {
@@ -45,6 +48,22 @@ final class StreamCall<Q, A> extends GrpcCall<Q, A> {
             return;
         }
         client = method.open(this, sink);
+        client.onDemand(() -> home.execute(() -> resume.run()));
+    }
+
+    @Override
+    public boolean hasDemand() {
+        return client == null || left || client.hasDemand();
+    }
+
+    @Override
+    public void onDemand(Runnable action) {
+        resume = action;
+    }
+
+    @Override
+    public CallAccount account() {
+        return memory;
     }
 
     @Override

@@ -13,11 +13,18 @@ final class UnsentElements {
     /** A connection is ready for more while less than this waits. */
     private static final long READY_BYTES = 32 * 1024;
 
+    /** Estimated heap of the buffer objects around a queued element; several times the size of a short one. */
+    private static final long OVERHEAD_BYTES = 160;
+
+    /** The length prefix of a gRPC message. */
+    private static final long PREFIX_BYTES = 5;
+
     private static final long LOOK_SECONDS = 1;
 
     private final GrpcCall<?, ?> call;
     private final Runnable room;
     private long unsent;
+    private long shortest = Long.MAX_VALUE;
     private long taken;
     private boolean waiting;
     private boolean looking;
@@ -34,12 +41,15 @@ final class UnsentElements {
     }
 
     /** Takes the memory for an element; false if there is none. */
-    synchronized boolean add(long bytes) {
+    synchronized boolean add(long encodedBytes) {
         if (waiting) {
             return false;
         }
+        long bytes = encodedBytes + OVERHEAD_BYTES;
+        // The caller has just seen that the connection is ready.
+        unsent = Math.min(unsent, mostWhileReady());
         if (unsent + bytes > FREE_BYTES && call.home.inEventLoop() && !call.arrival.holdsAnswers()) {
-            unsent = 0;
+            forgetSent();
         }
         // One element that could never have its memory goes when there is the most that can be had.
         long needed = Math.min(unsent + bytes - FREE_BYTES, call.memory.largest() - GrpcCall.METADATA_BYTES_MAX);
@@ -47,7 +57,18 @@ final class UnsentElements {
             return false;
         }
         unsent += bytes;
+        shortest = Math.min(shortest, encodedBytes + PREFIX_BYTES);
         return true;
+    }
+
+    /** The most that the queued elements can cost while the connection is ready for more. */
+    private long mostWhileReady() {
+        return READY_BYTES + (READY_BYTES / shortest + 1) * OVERHEAD_BYTES;
+    }
+
+    private void forgetSent() {
+        unsent = 0;
+        shortest = Long.MAX_VALUE;
     }
 
     private boolean take(long more) {
@@ -94,7 +115,11 @@ final class UnsentElements {
         if (!call.exchange.isReady()) {
             return;
         }
-        unsent = call.arrival.holdsAnswers() ? Math.min(unsent, READY_BYTES) : 0;
+        if (call.arrival.holdsAnswers()) {
+            unsent = Math.min(unsent, mostWhileReady());
+        } else {
+            forgetSent();
+        }
         long left = taken - Math.max(0, unsent - FREE_BYTES);
         if (left > 0) {
             taken -= left;

@@ -17,6 +17,7 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchGrpc;
 import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.tck.client.TransportClient;
 import java.io.IOException;
 import java.net.URI;
@@ -25,15 +26,18 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A client of the contract kit that speaks gRPC, and takes a message only when it is asked to read. */
-final class GrpcTransportClient implements TransportClient {
+class GrpcTransportClient implements TransportClient {
     private final ManagedChannel channel;
     private final Queue<OpenCall<?>> open = new ArrayDeque<>();
     private final Metadata metadata = new Metadata();
+    private final Semaphore writable = new Semaphore(0);
     private Duration timeout = Duration.ZERO;
+    private ClientCall<WatchRequest, WatchResponse> watchers;
 
     GrpcTransportClient(URI url) {
         channel = NettyChannelBuilder.forAddress(url.getHost(), url.getPort())
@@ -135,6 +139,30 @@ final class GrpcTransportClient implements TransportClient {
     }
 
     @Override
+    public void addWatcher(String key) throws IOException {
+        if (watchers == null) {
+            watchers = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+            watchers.start(
+                    new ClientCall.Listener<>() {
+                        @Override
+                        public void onReady() {
+                            writable.release();
+                        }
+                    },
+                    metadata);
+        }
+        while (!watchers.isReady()) {
+            if (channel.isShutdown()) {
+                throw new IOException("the client is closed");
+            }
+            writable.acquireUninterruptibly();
+        }
+        watchers.sendMessage(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)))
+                .build());
+    }
+
+    @Override
     public String read() throws IOException {
         OpenCall<?> oldest = open.element();
         if (oldest.single) {
@@ -162,5 +190,6 @@ final class GrpcTransportClient implements TransportClient {
     @Override
     public void close() {
         channel.shutdownNow();
+        writable.release();
     }
 }

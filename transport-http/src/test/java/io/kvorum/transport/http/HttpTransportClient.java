@@ -11,6 +11,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,6 +40,7 @@ final class HttpTransportClient implements TransportClient {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<String, String> headers = new HashMap<>();
+    private final Socket watchers = new Socket();
     private final URI url;
     private CompletableFuture<HttpResponse<InputStream>> answer = new CompletableFuture<>();
     private BufferedReader lines;
@@ -70,6 +74,19 @@ final class HttpTransportClient implements TransportClient {
     @Override
     public void watch(String key) {
         post("watch", "{\"create_request\":{\"key\":\"" + base64(key) + "\"}}");
+    }
+
+    /** Over a plain socket, because the JDK's client does not tell when the server stops reading. */
+    @Override
+    public void addWatcher(String key) throws IOException {
+        String head = "";
+        if (!watchers.isConnected()) {
+            watchers.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+            head = "POST /v3/watch HTTP/1.1\r\nHost: test\r\nTransfer-Encoding: chunked\r\n\r\n";
+        }
+        String json = "{\"create_request\":{\"key\":\"" + base64(key) + "\"}}\n";
+        String chunk = Integer.toHexString(json.length()) + "\r\n" + json + "\r\n";
+        watchers.getOutputStream().write((head + chunk).getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override
@@ -125,6 +142,11 @@ final class HttpTransportClient implements TransportClient {
 
     @Override
     public void close() {
+        try {
+            watchers.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
         if (!answer.cancel(true)) {
             answer.thenAccept(HttpTransportClient::hangUp);
         }

@@ -4,6 +4,7 @@ import io.kvorum.api.Sink;
 import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.engine.stream.StreamBacklog;
 import java.util.ArrayDeque;
 
 /**
@@ -14,10 +15,17 @@ import java.util.ArrayDeque;
  * bounded by the lane, which looks at {@link #hasRoom} before it submits events.
  */
 public final class StreamOutbox {
+    /** Estimated heap of a queued response without events, including the reason for a refusal. */
+    private static final int CONTROL_BYTES = 256;
+
+    /** Estimated heap of a response with events, besides the events themselves. */
+    private static final int ENVELOPE_BYTES = 128;
+
     private final Sink<WatchAnswer> sink;
     private final HomeDelivery home;
     private final WatchLimits limits;
     private final WatchMemory memory;
+    private final StreamBacklog backlog;
     private final Runnable onRoom;
 
     /** Written by the watch lane. */
@@ -28,22 +36,30 @@ public final class StreamOutbox {
     private volatile boolean roomAwaited;
     private volatile KvorumException end;
     private EncodedEvents lastBlock;
+    private boolean outOfMemory;
 
     /** Written by tasks of the home executor. */
     private volatile long taken;
 
     private volatile long takenBytes;
+    private volatile long envelopeBytes;
     private final ArrayDeque<WatchAnswer> refused = new ArrayDeque<>();
     private final ArrayDeque<Integer> refusedCharges = new ArrayDeque<>();
     private boolean ended;
 
     /** @param onRoom runs on the home executor when there is room again after {@link #awaitRoom} */
     public StreamOutbox(
-            Sink<WatchAnswer> sink, HomeDelivery home, WatchLimits limits, WatchMemory memory, Runnable onRoom) {
+            Sink<WatchAnswer> sink,
+            HomeDelivery home,
+            WatchLimits limits,
+            WatchMemory memory,
+            StreamBacklog backlog,
+            Runnable onRoom) {
         this.sink = sink;
         this.home = home;
         this.limits = limits;
         this.memory = memory;
+        this.backlog = backlog;
         this.onRoom = onRoom;
         this.answersMax = limits.answersMax();
     }
@@ -64,12 +80,12 @@ public final class StreamOutbox {
 
     /** Watch lane: takes the memory for events that are submitted next; false if all streams together have too many. */
     public boolean reserve(EncodedEvents events, boolean inParts) {
-        return events == lastBlock && !inParts || memory.take(events.block().size(), bytesUnderWay());
+        return events == lastBlock && !inParts || memory.take(events.block().size(), bytesUnderWay() + envelopeBytes);
     }
 
     /** Watch lane: whether the client reads nothing of what acknowledges its requests. */
     public boolean overdrawn() {
-        return underWay() >= answersMax + limits.unansweredMax();
+        return outOfMemory || underWay() >= answersMax + limits.unansweredMax();
     }
 
     private long underWay() {
@@ -85,6 +101,10 @@ public final class StreamOutbox {
         EncodedEvents block = answer.events();
         int charge = block == lastBlock ? 0 : block.block().size();
         lastBlock = block;
+        // Events are not part of the backlog: a stream that is catching up must still be able to cancel its watchers.
+        if (block.isEmpty() && !backlog.add(CONTROL_BYTES)) {
+            outOfMemory = true;
+        }
         submitted++;
         submittedBytes += charge;
         home.add(this, answer, charge);
@@ -132,13 +152,15 @@ public final class StreamOutbox {
             if (failure != null) {
                 ended = true;
                 refused.clear();
+                chargeEnvelopes(-envelopeBytes);
                 refusedCharges.forEach(memory::give);
                 refusedCharges.clear();
                 sink.fail(failure);
             }
         } else if (refused.isEmpty() && sink.offer(answer)) {
-            count(charge);
+            count(answer, charge);
         } else {
+            chargeEnvelopes(envelopeBytes(answer));
             refused.add(answer);
             refusedCharges.add(charge);
         }
@@ -146,13 +168,31 @@ public final class StreamOutbox {
 
     private void offerRefused() {
         while (!refused.isEmpty() && sink.offer(refused.peek())) {
-            refused.poll();
-            count(refusedCharges.poll());
+            WatchAnswer answer = refused.poll();
+            chargeEnvelopes(-envelopeBytes(answer));
+            count(answer, refusedCharges.poll());
         }
     }
 
-    private void count(int charge) {
+    private static int envelopeBytes(WatchAnswer answer) {
+        return answer.events().isEmpty() ? 0 : ENVELOPE_BYTES;
+    }
+
+    /** Only responses that the sink refused are charged, so that the fan-out to clients that keep up pays nothing. */
+    private void chargeEnvelopes(long bytes) {
+        envelopeBytes += bytes;
+        if (bytes > 0) {
+            memory.takeAnyway(bytes);
+        } else if (bytes < 0) {
+            memory.give(-bytes);
+        }
+    }
+
+    private void count(WatchAnswer answer, int charge) {
         taken++;
+        if (answer.events().isEmpty()) {
+            backlog.remove(CONTROL_BYTES);
+        }
         if (charge != 0) {
             takenBytes += charge;
             memory.give(charge);

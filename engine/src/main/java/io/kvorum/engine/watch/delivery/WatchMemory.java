@@ -31,6 +31,11 @@ public final class WatchMemory {
         return budget.tryTake(bytes, has);
     }
 
+    /** Charges memory that is already in use. */
+    void takeAnyway(long bytes) {
+        budget.takeAnyway(bytes);
+    }
+
     private boolean isHalfFree() {
         return budget.taken() <= budget.bytesMax() / 2;
     }

@@ -8,11 +8,16 @@ import io.kvorum.transport.grpc.connection.CallArrival;
 import io.kvorum.transport.grpc.connection.CallConnection;
 import io.kvorum.transport.grpc.wire.CallHeaders;
 import io.kvorum.transport.grpc.wire.CallListener;
+import io.kvorum.transport.grpc.wire.Demand;
 import io.kvorum.transport.grpc.wire.Exchange;
+import io.kvorum.transport.grpc.wire.Inbound;
 import io.kvorum.transport.grpc.wire.MessageAnswer;
 import io.kvorum.transport.grpc.wire.ServedMethod;
+import io.kvorum.transport.netty.UnreadBytes;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +34,14 @@ final class GrpcStream<Q extends MessageLite, A> extends ServedStream implements
     private final CallListener<Q> listener;
     private final CallArrival arrival;
     private @Nullable IncomingMessages incoming;
+
+    /** Null if the call takes every message at once. */
+    private final @Nullable Demand demand;
+
+    /** Null unless the call is paused. The window for these bytes is returned when they are read. */
+    private @Nullable UnreadBytes unread;
+
+    private boolean discarding;
 
     /** Bytes that were sent and have not left: the only word between a producer and the event loop. */
     private final AtomicLong unsent = new AtomicLong();
@@ -56,6 +69,10 @@ final class GrpcStream<Q extends MessageLite, A> extends ServedStream implements
         this.listener = method.beginning().begin(this);
         this.arrival = connection.begunCall();
         arrival.attach(this);
+        this.demand = listener instanceof Demand pausing ? pausing : null;
+        if (demand != null) {
+            demand.onDemand(this::resume);
+        }
     }
 
     @Override
@@ -88,24 +105,75 @@ final class GrpcStream<Q extends MessageLite, A> extends ServedStream implements
         if (over || halfClosed) {
             return;
         }
-        int at = from;
-        while (at < end && incoming == null) {
-            int whole = IncomingMessages.wholeLength(bytes, at, end - at, arrival.messageBytesMax());
-            if (whole < 0) {
-                incoming = new IncomingMessages(arrival, this::read);
-            } else {
-                int begin = at + FrameOutput.MESSAGE_HEAD_BYTES;
-                read(bytes[at], bytes, begin, whole);
-                at = begin + whole;
-            }
-        }
-        if (incoming != null) {
-            incoming.add(bytes, at, end);
+        int at = unread == null ? consume(bytes, from, end) : from;
+        if (at < end) {
+            hold(Unpooled.wrappedBuffer(bytes, at, end - at));
         }
         if (last) {
             halfClose();
         } else {
-            returnWindow(windowBytes);
+            returnWindow(windowBytes - (end - at));
+        }
+    }
+
+    /** Passes messages on while there is demand. Returns the position after the bytes read. */
+    private int consume(byte[] bytes, int from, int end) {
+        int at = from;
+        while (at < end && !discarding) {
+            if (incoming != null && incoming.isWithinMessage()) {
+                at = incoming.add(bytes, at, end);
+                continue;
+            }
+            if (demand != null && !demand.hasDemand()) {
+                return at;
+            }
+            int whole = incoming == null
+                    ? IncomingMessages.wholeLength(bytes, at, end - at, arrival.messageBytesMax())
+                    : -1;
+            if (whole >= 0) {
+                int begin = at + FrameOutput.MESSAGE_HEAD_BYTES;
+                read(bytes[at], bytes, begin, whole);
+                at = begin + whole;
+            } else {
+                if (incoming == null) {
+                    incoming = new IncomingMessages(arrival, this::read);
+                }
+                at = incoming.add(bytes, at, end);
+            }
+        }
+        return end;
+    }
+
+    private void hold(ByteBuf bytes) {
+        if (unread == null) {
+            // The limit is reached only by a client that ignores the window.
+            unread = new UnreadBytes(Objects.requireNonNull(demand).account(), GrpcConnection.WINDOW_BYTES);
+        }
+        if (!unread.add(bytes)) {
+            unread.clear();
+            unread = null;
+            discarding = true;
+            listener.onMessage(new Inbound<>(0, null, ErrorCode.TOO_MANY_REQUESTS.exception()));
+        }
+    }
+
+    private void resume() {
+        if (over || unread == null) {
+            return;
+        }
+        int read = unread.drain(chunk -> {
+            int offset = chunk.arrayOffset();
+            chunk.readerIndex(
+                    consume(chunk.array(), offset + chunk.readerIndex(), offset + chunk.writerIndex()) - offset);
+        });
+        if (!over && !halfClosed) {
+            returnWindow(read);
+        }
+        if (unread.isEmpty()) {
+            unread = null;
+            if (halfClosed) {
+                endRequests();
+            }
         }
     }
 
@@ -124,6 +192,12 @@ final class GrpcStream<Q extends MessageLite, A> extends ServedStream implements
             return;
         }
         halfClosed = true;
+        if (unread == null) {
+            endRequests();
+        }
+    }
+
+    private void endRequests() {
         if (!over) {
             if (incoming != null && incoming.isWithinMessage()) {
                 listener.onMessage(method.requests().cutOff());

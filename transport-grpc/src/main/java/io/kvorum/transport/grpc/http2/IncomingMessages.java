@@ -47,7 +47,8 @@ final class IncomingMessages {
         return length >= 0 && length <= available - FrameOutput.MESSAGE_HEAD_BYTES && length <= lengthMax ? length : -1;
     }
 
-    void add(byte[] bytes, int from, int end) {
+    /** Reads up to the end of one message, so that the caller can pause between two. Returns the position after the bytes read. */
+    int add(byte[] bytes, int from, int end) {
         int at = from;
         while (at < end && !refused) {
             if (missing < 0) {
@@ -64,8 +65,10 @@ final class IncomingMessages {
             at += taken;
             if (missing == 0) {
                 pass();
+                return at;
             }
         }
+        return end;
     }
 
     private boolean begin() {

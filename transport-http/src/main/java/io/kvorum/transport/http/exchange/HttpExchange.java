@@ -1,7 +1,7 @@
 package io.kvorum.transport.http.exchange;
 
-import io.kvorum.api.CallMemory;
 import io.kvorum.api.CancelActions;
+import io.kvorum.transport.netty.CallAccount;
 import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -133,6 +133,11 @@ public final class HttpExchange {
         }
     }
 
+    /** Stops or resumes reading the body from the connection. Parts that were already read are still delivered. Event loop. */
+    public void pauseBody(boolean paused) {
+        output.pauseReading(paused);
+    }
+
     /** The request is handled before its body is there. */
     void expectParts() {
         arriving = true;
@@ -164,7 +169,7 @@ public final class HttpExchange {
     }
 
     /** What request and answer keep in memory; given back when the answer has left. */
-    public CallMemory memory() {
+    public CallAccount memory() {
         return output.memory();
     }
 

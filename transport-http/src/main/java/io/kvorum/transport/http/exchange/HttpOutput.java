@@ -1,6 +1,5 @@
 package io.kvorum.transport.http.exchange;
 
-import io.kvorum.api.CallMemory;
 import io.kvorum.transport.netty.CallAccount;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -34,6 +33,7 @@ public final class HttpOutput {
     private boolean keepAlive;
     private String[] moreHeaders = {};
     private Runnable roomAction;
+    private ChannelFuture lastPart;
     private long bytesWritten;
     private long bytesSent;
 
@@ -48,8 +48,12 @@ public final class HttpOutput {
     }
 
     /** Safe for any thread. */
-    CallMemory memory() {
+    CallAccount memory() {
         return account;
+    }
+
+    void pauseReading(boolean paused) {
+        context.channel().config().setAutoRead(!paused);
     }
 
     void addHeaders(String... headers) {
@@ -130,8 +134,26 @@ public final class HttpOutput {
         }
         int length = bytes.readableBytes();
         bytesWritten += length;
-        context.writeAndFlush(new DefaultHttpContent(bytes)).addListener(sent -> bytesSent += length);
+        lastPart = context.writeAndFlush(new DefaultHttpContent(bytes)).addListener(sent -> bytesSent += length);
         connection.sending();
+    }
+
+    /** Whether all parts so far have left the server's buffers. */
+    public boolean isFlushed() {
+        return lastPart == null || lastPart.isSuccess();
+    }
+
+    /** Runs the action when all parts so far have left the server's buffers, possibly at once; never if the client disconnects first. */
+    public void whenFlushed(Runnable action) {
+        if (isFlushed()) {
+            action.run();
+        } else {
+            lastPart.addListener(sent -> {
+                if (sent.isSuccess()) {
+                    action.run();
+                }
+            });
+        }
     }
 
     boolean isOpen() {

@@ -6,8 +6,10 @@ import io.kvorum.api.ClientStream;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.transport.http.exchange.HttpExchange;
 import io.kvorum.transport.http.json.JsonSyntaxException;
 import io.kvorum.transport.http.json.ObjectEnds;
+import io.kvorum.transport.netty.UnreadBytes;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.List;
@@ -24,12 +26,16 @@ final class ClientMessages<Q extends Message> {
     private final Function<byte[], List<Q>> reader;
     private final ClientStream<Q> client;
     private final Consumer<KvorumException> refusal;
+    private final HttpExchange exchange;
     private final CallMemory memory;
+    private final UnreadBytes unread;
     private final int bytesMax;
     private final ObjectEnds ends = new ObjectEnds();
     private byte[] begun = {};
     private int length;
     private long taken;
+    private boolean bodyEnded;
+    private boolean paused;
     private boolean over;
 
     /**
@@ -41,26 +47,75 @@ final class ClientMessages<Q extends Message> {
             Function<byte[], List<Q>> reader,
             ClientStream<Q> client,
             Consumer<KvorumException> refusal,
-            CallMemory memory,
+            HttpExchange exchange,
             int bytesMax) {
         this.reader = reader;
         this.client = client;
         this.refusal = refusal;
-        this.memory = memory;
+        this.exchange = exchange;
+        this.memory = exchange.memory();
+        this.unread = new UnreadBytes(exchange.memory(), bytesMax);
         this.bytesMax = bytesMax;
     }
 
     /** @param last whether the client says no more */
     void read(ByteBuf part, boolean last) {
-        try {
-            while (!over && part.isReadable()) {
-                int end = ends.next(part);
-                append(part, end < 0 ? part.readableBytes() : end);
-                if (end >= 0) {
-                    handle();
-                }
+        bodyEnded = last;
+        advance(() -> {
+            if (unread.isEmpty()) {
+                parse(part);
             }
-            if (last && !over) {
+            if (!unread.add(part)) {
+                throw outOfMemory();
+            }
+        });
+    }
+
+    /** The stream may have demand again. */
+    void resume() {
+        advance(() -> unread.drain(this::parse));
+    }
+
+    /** The stream has ended: the rest of the body is discarded. */
+    void close() {
+        over = true;
+        forget();
+        unread.clear();
+        pause(false);
+    }
+
+    private void parse(ByteBuf part) {
+        while (part.isReadable() && client.hasDemand()) {
+            int end = ends.next(part);
+            append(part, end < 0 ? part.readableBytes() : end);
+            if (end >= 0) {
+                handle();
+            }
+        }
+    }
+
+    private void pause(boolean now) {
+        // Repeated for every part, because the listener switches reading on after it has passed on the first bytes of a
+        // connection.
+        if (paused || now) {
+            paused = now;
+            exchange.pauseBody(now);
+        }
+    }
+
+    private static KvorumException outOfMemory() {
+        return ErrorCode.TOO_MANY_REQUESTS.exception().deliveredAs(StatusCode.RESOURCE_EXHAUSTED);
+    }
+
+    private void advance(Runnable reading) {
+        if (over) {
+            return;
+        }
+        try {
+            reading.run();
+            pause(!unread.isEmpty());
+            if (bodyEnded && unread.isEmpty()) {
+                over = true;
                 handle();
                 client.halfClose();
             }
@@ -80,7 +135,7 @@ final class ClientMessages<Q extends Message> {
             int room = Math.min(bytesMax, Math.max(needed, 2 * begun.length));
             if (room > FREE_BYTES) {
                 if (!memory.take(room - taken)) {
-                    throw ErrorCode.TOO_MANY_REQUESTS.exception().deliveredAs(StatusCode.RESOURCE_EXHAUSTED);
+                    throw outOfMemory();
                 }
                 taken = room;
             }
@@ -106,8 +161,7 @@ final class ClientMessages<Q extends Message> {
     }
 
     private void end(KvorumException reason) {
-        over = true;
-        forget();
+        close();
         refusal.accept(reason);
     }
 }

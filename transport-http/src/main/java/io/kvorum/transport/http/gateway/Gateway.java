@@ -130,9 +130,14 @@ public final class Gateway {
             Rpc<S, Q, A> rpc, Rpc.BothWays<S, Q, A> stream, S service, RequestContext context, HttpExchange exchange) {
         GatewayStream<A> sink = new GatewayStream<>(exchange, context, clock);
         ClientStream<Q> client = stream.open(service, context, sink);
-        sink.onEnd(client::close);
+
         ClientMessages<Q> messages = new ClientMessages<>(
-                text -> requests(text, rpc, exchange), client, sink::fail, exchange.memory(), settings.bodyBytesMax());
+                text -> requests(text, rpc, exchange), client, sink::fail, exchange, settings.bodyBytesMax());
+        sink.onEnd(() -> {
+            messages.close();
+            client.close();
+        });
+        client.onDemand(() -> exchange.home().execute(messages::resume));
         exchange.readBody(messages::read);
     }
 

@@ -1,7 +1,9 @@
 package io.kvorum.transport.http.gateway;
 
+import com.google.protobuf.MessageLite;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
+import io.kvorum.api.answer.Answer;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.spi.runtime.Clock;
@@ -15,6 +17,7 @@ import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.MessageWriter;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A stream of answers as lines of JSON (H50, H54, H62). One element is on its way at a time, in parts as the client takes
@@ -23,9 +26,18 @@ import java.nio.charset.StandardCharsets;
 final class GatewayStream<T> implements Sink<T> {
     private static final int PART_BYTES = 32 * 1024;
 
+    /** Elements up to this size are covered by the fixed cost of a request. */
+    private static final int FREE_BYTES = 2 * 1024;
+
+    private static final long RETRY_SECONDS = 1;
+
     private final HttpExchange exchange;
     private final BytesForm form;
     private volatile boolean busy;
+
+    /** Memory for the element under way, or for the one that waited for it. Belongs to the event loop while {@link #busy}. */
+    private long taken;
+
     private volatile Runnable signal = () -> {};
     private HttpOutput out;
     private MessageWriter element;
@@ -59,8 +71,52 @@ final class GatewayStream<T> implements Sink<T> {
             return false;
         }
         busy = true;
+        if (!reserve(cost(next))) {
+            return false;
+        }
         exchange.home().execute(() -> begin(next));
         return true;
+    }
+
+    /** The element itself, and the part of its JSON that waits for the client. */
+    private long cost(T next) {
+        long bytes = next instanceof Answer<?> answer ? answer.encodedSize() : ((MessageLite) next).getSerializedSize();
+        return bytes <= FREE_BYTES
+                ? 0
+                : Math.min(
+                        bytes + Math.min(2 * bytes, 2 * PART_BYTES),
+                        exchange.memory().largest());
+    }
+
+    /** Returns false if there is no memory now; the ready signal follows when there is. */
+    private boolean reserve(long bytes) {
+        if (bytes <= taken) {
+            return true;
+        }
+        release();
+        if (exchange.memory().take(bytes)) {
+            taken = bytes;
+            return true;
+        }
+        if (!exchange.memory().takeLater(bytes, () -> exchange.home().execute(() -> granted(bytes)))) {
+            exchange.home().schedule(() -> granted(0), RETRY_SECONDS, TimeUnit.SECONDS);
+        }
+        return false;
+    }
+
+    private void granted(long bytes) {
+        if (!over) {
+            taken = bytes;
+            busy = false;
+            signal.run();
+        }
+    }
+
+    private void release() {
+        if (taken != 0) {
+            exchange.memory().give(taken);
+            taken = 0;
+        }
     }
 
     @Override
@@ -112,23 +168,23 @@ final class GatewayStream<T> implements Sink<T> {
             part.writeCharSequence("}\n", StandardCharsets.US_ASCII);
         }
         out.part(part);
-        exchange.home().execute(more ? this::goOn : this::written);
+        // Not merely when there is room: the connection's buffer is not charged to the call, so it holds one part at
+        // most.
+        out.whenFlushed(() -> exchange.home().execute(more ? this::goOn : this::written));
     }
 
     private void goOn() {
-        if (out.hasRoom()) {
+        if (!over) {
             write("");
-        } else {
-            out.whenRoom(this::goOn);
         }
     }
 
     private void written() {
-        if (!out.hasRoom()) {
-            out.whenRoom(this::written);
+        if (over) {
             return;
         }
         element = null;
+        release();
         if (ending) {
             finish();
         } else {

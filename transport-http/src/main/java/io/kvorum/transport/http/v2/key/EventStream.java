@@ -3,6 +3,7 @@ package io.kvorum.transport.http.v2.key;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.v2.KeyAnswer;
+import io.kvorum.api.v2.KeyNode;
 import io.kvorum.transport.http.exchange.HttpExchange;
 import io.kvorum.transport.http.exchange.HttpOutput;
 import io.kvorum.transport.http.exchange.HttpStatus;
@@ -17,15 +18,24 @@ import java.util.concurrent.atomic.AtomicInteger;
  * methods runs on the event loop.
  *
  * <p>Bound: {@value #QUEUED_MAX} events that the client has not taken; no more are taken then, and the body ends behind those
- * (V111).
+ * (V111). The same happens when clients have no memory left for an event.
  */
 final class EventStream implements Sink<KeyAnswer> {
     private static final int QUEUED_MAX = 100;
 
+    /** Estimated heap of an event, besides its keys and values. */
+    private static final int EVENT_BYTES = 256;
+
+    /** A single event up to this size is covered by the fixed cost of a request. */
+    private static final int FREE_BYTES = 4 * 1024;
+
+    /** An event that waits for the client, and the memory that was taken for it. */
+    private record Queued(KeyAnswer.Event event, long taken) {}
+
     private final HttpExchange exchange;
     private final KeyAnswers answers;
     private final AtomicInteger queued = new AtomicInteger();
-    private final Queue<KeyAnswer.Event> events = new ArrayDeque<>();
+    private final Queue<Queued> events = new ArrayDeque<>();
     private HttpOutput out;
     private boolean waitingForRoom;
     private boolean ending;
@@ -40,17 +50,27 @@ final class EventStream implements Sink<KeyAnswer> {
     @Override
     public boolean offer(KeyAnswer answer) {
         if (answer instanceof KeyAnswer.Event event) {
-            if (queued.incrementAndGet() > QUEUED_MAX) {
+            int count = queued.incrementAndGet();
+            // The first event is shared with the history and all other waiters; only a backlog keeps events alive.
+            long bytes = count == 1 ? 0 : EVENT_BYTES + size(event.node()) + size(event.previous());
+            if (count > QUEUED_MAX || (bytes != 0 && !exchange.memory().take(bytes))) {
                 queued.decrementAndGet();
                 return false;
             }
-            exchange.home().execute(() -> add(event));
+            exchange.home().execute(() -> add(new Queued(event, bytes)));
         } else if (answer instanceof KeyAnswer.Refusal refusal) {
             exchange.answer(answers.error(refusal));
         } else {
             exchange.home().execute(() -> begin(answer.index()));
         }
         return true;
+    }
+
+    private static long size(KeyNode node) {
+        return node == null
+                ? 0
+                : node.key().length()
+                        + (node.value() == null ? 0L : node.value().length());
     }
 
     @Override
@@ -82,7 +102,7 @@ final class EventStream implements Sink<KeyAnswer> {
         }
     }
 
-    private void add(KeyAnswer.Event event) {
+    private void add(Queued event) {
         events.add(event);
         send();
     }
@@ -98,16 +118,38 @@ final class EventStream implements Sink<KeyAnswer> {
                 return;
             }
             queued.decrementAndGet();
-            ByteBuf part = out.buffer();
-            new KeyDocument(events.poll(), false).writeTo(part, Integer.MAX_VALUE);
-            out.part(part);
+            if (!write(events.remove())) {
+                events.clear();
+                ending = true;
+            }
         }
         if (ending && out != null && !over && events.isEmpty()) {
             over = true;
+            // Makes further offers fail, which ends the wait.
+            queued.addAndGet(QUEUED_MAX);
             if (exchange.isOpen()) {
                 exchange.endStream();
             }
         }
+    }
+
+    /** Returns false, and sends nothing, if there is no memory for the event's JSON. */
+    private boolean write(Queued next) {
+        exchange.memory().give(next.taken());
+        ByteBuf part = out.buffer();
+        new KeyDocument(next.event(), false).writeTo(part, Integer.MAX_VALUE);
+        int bytes = part.capacity();
+        if (bytes <= FREE_BYTES && out.isFlushed()) {
+            out.part(part);
+            return true;
+        }
+        if (!exchange.memory().take(bytes)) {
+            part.release();
+            return false;
+        }
+        out.part(part);
+        out.whenFlushed(() -> exchange.memory().give(bytes));
+        return true;
     }
 
     private void end() {

@@ -34,6 +34,7 @@ class EventStreamTest {
     private static final HttpSettings SETTINGS = HttpSettings.of(Config.defaults(HttpSettings.KEYS), 2 << 20);
 
     private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final MemoryBudget memory = new MemoryBudget(8 << 20);
     private EventStream stream;
 
     @BeforeEach
@@ -52,7 +53,7 @@ class EventStreamTest {
         RequestDecoder decoder = new RequestDecoder();
         HttpServing serving = new HttpServing(
                 exchange -> stream = new EventStream(exchange, new KeyAnswers(new FixedNode())),
-                new BodyMemory(new MemoryBudget(8 << 20), clock, Duration.ofSeconds(1)),
+                new BodyMemory(memory, clock, Duration.ofSeconds(1)),
                 clock::wallMilliseconds,
                 SETTINGS,
                 path -> false,
@@ -133,6 +134,22 @@ class EventStreamTest {
                 .contains("\"modifiedIndex\":8,", "\"modifiedIndex\":107,")
                 .doesNotContain("\"modifiedIndex\":108,")
                 .endsWith("0\r\n\r\n");
+    }
+
+    @Test
+    void v111_largeEventsForASlowClientAreBoundedByTheMemoryBudget() {
+        stream.offer(new KeyAnswer.Waiting(7));
+        sent();
+        writable(false);
+        KeyNode large = new KeyNode("/a", "x".repeat(1 << 20), false, 0, 0, List.of(), 8, 8);
+        int taken = 0;
+        while (stream.offer(new KeyAnswer.Event(Action.SET, large, null, 8))) {
+            taken++;
+        }
+        assertThat(taken).isBetween(2, 8);
+
+        channel.close();
+        assertThat(memory.taken()).isZero();
     }
 
     @Test

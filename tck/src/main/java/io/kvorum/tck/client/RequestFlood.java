@@ -1,0 +1,68 @@
+package io.kvorum.tck.client;
+
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Sends watch requests from a thread of its own, as fast as the server reads them, until it is stopped or its client is closed. */
+final class RequestFlood {
+    private static final String KEY = "k".repeat(16 * 1024);
+
+    /** 64 MiB: more than the buffers and flow-control windows of any connection. */
+    private static final int REQUESTS_MAX = 4096;
+
+    /** Two, so that a test has a request to resume with and one to follow it, however slow the machine is. */
+    private static final int REQUESTS_MIN = 2;
+
+    private final TransportClient client;
+    private final Semaphore sent = new Semaphore(0);
+    private int begun;
+    private int limit = REQUESTS_MAX;
+
+    private RequestFlood(TransportClient client) {
+        this.client = client;
+    }
+
+    static RequestFlood start(TransportClient client) {
+        RequestFlood flood = new RequestFlood(client);
+        Thread sender = new Thread(flood::send, "request-flood");
+        sender.setDaemon(true);
+        sender.start();
+        return flood;
+    }
+
+    private void send() {
+        try {
+            while (beginNext()) {
+                client.addWatcher(KEY);
+                sent.release();
+            }
+        } catch (IOException closed) {
+            // The test notices the missing requests.
+        }
+    }
+
+    private synchronized boolean beginNext() {
+        if (begun == limit) {
+            return false;
+        }
+        begun++;
+        return true;
+    }
+
+    /** Waits until the client has sent nothing for a second (true), or has sent everything (false). A slow machine can only hide a flaw. */
+    boolean stalls() throws InterruptedException {
+        for (int i = 0; i < REQUESTS_MAX; i++) {
+            if (!sent.tryAcquire(1, TimeUnit.SECONDS)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the total number of requests, including any that the client still has to finish. */
+    synchronized int stop() {
+        limit = Math.max(begun, REQUESTS_MIN);
+        return limit;
+    }
+}

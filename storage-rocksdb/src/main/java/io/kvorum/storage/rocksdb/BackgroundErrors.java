@@ -44,8 +44,8 @@ final class BackgroundErrors {
             try {
                 if (store.database().getAggregatedLongProperty(COUNT) > 0) {
                     health.failInBackground(new StorageException(
-                            "RocksDB could not write or merge its files: "
-                                    + store.directory().resolve("LOG") + " says why",
+                            "RocksDB failed to flush or compact its files. Check the free disk space, and see "
+                                    + store.directory().resolve("LOG"),
                             null));
                     return;
                 }

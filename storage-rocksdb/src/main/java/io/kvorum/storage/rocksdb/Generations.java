@@ -51,14 +51,14 @@ final class Generations {
         if (!Files.exists(file)) {
             for (Path other : list()) {
                 if (Files.exists(other.resolve(USED))) {
-                    throw damaged("is missing, but there are rows in " + other.getFileName());
+                    throw damaged("is missing, but " + other.getFileName() + " contains data");
                 }
             }
             return null;
         }
         Matcher name = CONTENT.matcher(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
         if (!name.matches()) {
-            throw damaged("does not name a store");
+            throw damaged("does not name a store directory");
         }
         current = Long.parseLong(name.group(1));
         Path directory = directory(current);
@@ -73,11 +73,11 @@ final class Generations {
     private static void requireHead(Path directory) throws IOException {
         Path name = directory.resolve(CURRENT);
         if (!Files.exists(name)) {
-            throw new StorageCorruptionException("file " + name + " is missing, but there are rows beside it", null);
+            throw new StorageCorruptionException("file " + name + " is missing, but its directory contains data", null);
         }
         String head = new String(Files.readAllBytes(name), StandardCharsets.ISO_8859_1).strip();
         if (!head.matches("MANIFEST-[0-9]+")) {
-            throw new StorageCorruptionException("file " + name + " does not name the head of the store", null);
+            throw new StorageCorruptionException("file " + name + " does not name a MANIFEST file", null);
         }
         if (!Files.exists(directory.resolve(head))) {
             throw new StorageCorruptionException("file " + directory.resolve(head) + " is missing", null);

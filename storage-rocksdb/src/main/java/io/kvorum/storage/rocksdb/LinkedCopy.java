@@ -34,7 +34,7 @@ final class LinkedCopy extends StorageDecorator {
         try {
             copy = Files.createTempDirectory("kvorum-rocksdb-");
         } catch (IOException failed) {
-            throw new ComponentException("no temporary directory can be made: " + failed, failed);
+            throw new ComponentException("cannot create a temporary directory: " + failed, failed);
         }
         try {
             link(context.directory(), copy);

@@ -17,7 +17,7 @@ final class LoadedStore implements LoadedRows {
     public synchronized void install() {
         Store loaded = waiting;
         if (loaded == null) {
-            throw new IllegalStateException("the rows were installed or thrown away before");
+            throw new IllegalStateException("the loaded rows were already installed or discarded");
         }
         // Whatever comes of it: it may count already when something fails behind the switch
         waiting = null;

@@ -53,14 +53,14 @@ final class Merge implements Runnable {
                 store.database().compactRange(column.handle(), null, null, options);
             } catch (RocksDBException failed) {
                 requireWanted();
-                throw store.health().fail("files in " + store.directory() + " were not merged", failed);
+                throw store.health().fail("RocksDB failed to compact the files in " + store.directory(), failed);
             }
         }
     }
 
     private void requireWanted() {
         if (cancelled) {
-            throw new CancellationException("the files need not be merged any more");
+            throw new CancellationException("defragmentation was cancelled");
         }
     }
 

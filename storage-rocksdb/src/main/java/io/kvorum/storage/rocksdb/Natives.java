@@ -1,23 +1,54 @@
 package io.kvorum.storage.rocksdb;
 
 import io.kvorum.spi.ComponentException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** RocksDB's native library, and what is closed by hand because of it. */
 final class Natives {
+    private static final Logger LOG = LoggerFactory.getLogger(Natives.class);
+    private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
+
     private Natives() {}
 
     /** Loads the library, once in a process. */
-    static void load() {
+    static synchronized void load() {
+        if (RocksDB.rocksdbVersion() != null) {
+            return;
+        }
         try {
-            RocksDB.loadLibrary();
-        } catch (RuntimeException | LinkageError failed) {
+            extractAndLoad();
+        } catch (IOException | RuntimeException | LinkageError failed) {
             throw new ComponentException(
-                    "the native library of RocksDB cannot be loaded: " + failed.getMessage()
-                            + ". It needs libstdc++, and a directory for temporary files from which programs may run:"
-                            + " set ROCKSDB_SHAREDLIB_DIR to another one",
+                    "cannot load the native library of RocksDB: " + failed
+                            + ". It needs libstdc++ and a writable temporary directory that is not mounted noexec;"
+                            + " set " + DIRECTORY_VARIABLE + " to use another directory",
                     failed);
+        }
+    }
+
+    /** RocksDB deletes the extracted file in a shutdown hook, which does not run when the process halts or is killed. */
+    private static void extractAndLoad() throws IOException {
+        String chosen = System.getenv(DIRECTORY_VARIABLE);
+        Path parent = Path.of(chosen == null || chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen);
+        Path directory = Files.createTempDirectory(parent, "kvorum-rocksdb-library-");
+        try {
+            NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+            // Finds the library loaded, and completes the initialization
+            RocksDB.loadLibrary();
+        } finally {
+            try {
+                Generations.delete(directory);
+            } catch (IOException inUse) {
+                // Windows does not delete a loaded library
+                LOG.debug("cannot delete {}", directory, inUse);
+            }
         }
     }
 

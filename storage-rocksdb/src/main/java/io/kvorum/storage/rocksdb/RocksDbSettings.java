@@ -23,27 +23,23 @@ record RocksDbSettings(long blockCacheBytes, long writeBufferBytes, Compression 
     }
 
     static final ConfigKey<Long> BLOCK_CACHE_BYTES = ConfigKey.bytes(
-            "block-cache-bytes",
-            64L << 20,
-            1L << 20,
-            1L << 40,
-            "Memory outside of the heap for blocks of the files and their indexes");
+            "block-cache-bytes", 64L << 20, 1L << 20, 1L << 40, "Size of the off-heap cache for data and index blocks");
     static final ConfigKey<Long> WRITE_BUFFER_BYTES = ConfigKey.bytes(
             "write-buffer-bytes",
             64L << 20,
             1L << 20,
             1L << 36,
-            "Memory outside of the heap for rows that are not in files yet; writes wait when it is full");
+            "Total size of the off-heap write buffers (memtables); writes stall when they are full");
     static final ConfigKey<Compression> COMPRESSION = ConfigKey.choice(
             "compression",
             Compression.LZ4,
-            "Compression of the files; another value counts for what is written from then on");
+            "Compression of the data files; a change applies to newly written files only");
     static final ConfigKey<Long> SCRUB_BYTES_PER_SECOND = ConfigKey.bytes(
             "scrub-bytes-per-second",
             4L << 20,
             0,
             1L << 30,
-            "How many bytes of rows are read in the background to find damage that no reader meets; 0 for none");
+            "Rate at which rows are read in the background to verify their checksums; 0 disables the scrub");
 
     static final List<ConfigKey<?>> KEYS =
             List.of(BLOCK_CACHE_BYTES, WRITE_BUFFER_BYTES, COMPRESSION, SCRUB_BYTES_PER_SECOND);

@@ -215,9 +215,9 @@ final class RocksDbStorage implements StorageBackend {
         try {
             next = create(keyspaces);
         } catch (IOException failed) {
-            throw health.fail(new StorageException("no rows can be loaded: " + failed, failed));
+            throw health.fail(new StorageException("cannot load the rows of a snapshot: " + failed, failed));
         } catch (RocksDBException failed) {
-            throw health.fail("no rows can be loaded", failed);
+            throw health.fail("cannot load the rows of a snapshot", failed);
         }
         try {
             fill(next, rows);
@@ -262,7 +262,7 @@ final class RocksDbStorage implements StorageBackend {
         try {
             generations.switchTo(loaded.directory());
         } catch (IOException failed) {
-            throw health.fail(new StorageException("replacing all rows failed: " + failed, failed));
+            throw health.fail(new StorageException("cannot install the loaded rows: " + failed, failed));
         }
         Store old = current;
         current = loaded;
@@ -286,8 +286,7 @@ final class RocksDbStorage implements StorageBackend {
                 try {
                     Generations.delete(old.directory());
                 } catch (IOException failed) {
-                    throw health.fail(
-                            new StorageException("deleting " + old.directory() + " failed: " + failed, failed));
+                    throw health.fail(new StorageException("cannot delete " + old.directory() + ": " + failed, failed));
                 }
             }
         }
@@ -299,11 +298,11 @@ final class RocksDbStorage implements StorageBackend {
         Merge mine = new Merge(this);
         Merge running = merge.compareAndExchange(null, mine);
         if (running != null) {
-            mine.drop(new StorageException("another one runs", null));
+            mine.drop(new StorageException("another defragmentation is running", null));
             return running.stage();
         }
         if (!mergeLane.offer(mine)) {
-            mine.drop(new StorageException("the lane for merging files is full", null));
+            mine.drop(new StorageException("the defragmentation queue is full; retry later", null));
         }
         return mine.stage();
     }

@@ -27,8 +27,8 @@ final class RocksDbStorageFactory implements StorageFactory {
     @Override
     public StorageBackend create(Config config, StorageContext context) {
         if (context.valueBytesRequired() > RocksDbStorage.VALUE_BYTES_MAX) {
-            throw new ComponentException("storage rocksdb takes values of up to " + RocksDbStorage.VALUE_BYTES_MAX
-                    + " bytes, and " + context.valueBytesRequired() + " are asked for: lower --max-request-bytes");
+            throw new ComponentException("storage rocksdb supports values of up to " + RocksDbStorage.VALUE_BYTES_MAX
+                    + " bytes, but " + context.valueBytesRequired() + " are required: lower --max-request-bytes");
         }
         Natives.load();
         try {
@@ -39,7 +39,10 @@ final class RocksDbStorageFactory implements StorageFactory {
             Status status = failed.getStatus();
             if (status != null && status.getCode() == Status.Code.Corruption) {
                 throw Health.exception(
-                        "the rows cannot be opened", status, String.valueOf(failed.getMessage()), failed);
+                        "cannot open the RocksDB database in " + context.directory(),
+                        status,
+                        String.valueOf(failed.getMessage()),
+                        failed);
             }
             throw cannotOpen(context, failed);
         }
@@ -47,7 +50,7 @@ final class RocksDbStorageFactory implements StorageFactory {
 
     private static ComponentException cannotOpen(StorageContext context, Exception failed) {
         return new ComponentException(
-                "storage rocksdb cannot be opened in " + context.directory() + ": " + failed.getMessage(), failed);
+                "cannot open storage rocksdb in " + context.directory() + ": " + failed.getMessage(), failed);
     }
 
     @Override

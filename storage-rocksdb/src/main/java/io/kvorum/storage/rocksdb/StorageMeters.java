@@ -18,22 +18,22 @@ final class StorageMeters {
         gauge(
                 metrics,
                 "kvorum_storage_block_cache_bytes",
-                "Memory outside of the heap that holds blocks of the storage's files.",
+                "Off-heap memory used by the block cache.",
                 store -> memory.blocks().getUsage());
         gauge(
                 metrics,
                 "kvorum_storage_write_buffer_bytes",
-                "Memory outside of the heap that holds rows which are not in files yet.",
+                "Off-heap memory used by write buffers (memtables).",
                 store -> store.sizes().inMemory());
         gauge(
                 metrics,
                 "kvorum_storage_merge_backlog_bytes",
-                "Bytes of files that wait to be merged; writes slow down when it is large.",
+                "Bytes waiting for RocksDB compaction; writes slow down when this is large.",
                 store -> ofAllKeyspaces(store, "rocksdb.estimate-pending-compaction-bytes"));
         gauge(
                 metrics,
                 "kvorum_storage_writes_slowed",
-                "Whether writes are held up for files to be written or merged: 1 or 0.",
+                "1 if writes are stalled by a RocksDB flush or compaction, otherwise 0.",
                 store -> ofAll(store, "rocksdb.actual-delayed-write-rate") > 0
                                 || ofAll(store, "rocksdb.is-write-stopped") > 0
                         ? 1

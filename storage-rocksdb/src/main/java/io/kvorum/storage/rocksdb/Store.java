@@ -102,8 +102,9 @@ final class Store {
             if (present == null) {
                 keyspaces.add(keyspace);
             } else if (!present.equals(keyspace)) {
-                throw new ComponentException("keyspace " + keyspace.name() + " in " + directory + " has the form "
-                        + Column.form(present) + " and not " + Column.form(keyspace));
+                throw new ComponentException("keyspace " + keyspace.name() + " in " + directory + " has the layout "
+                        + Column.form(present) + ", but " + Column.form(keyspace)
+                        + " is required. Use the release and plug-ins that wrote this directory");
             }
         }
         return open(directory, new StoreOptions(memory, false), health, keyspaces);
@@ -188,7 +189,7 @@ final class Store {
         try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch(encoded)) {
             database.write(writing, changes);
         } catch (RocksDBException failed) {
-            throw health.fail("a batch was not written to " + directory, failed);
+            throw health.fail("cannot write a batch to " + directory, failed);
         }
     }
 
@@ -198,7 +199,7 @@ final class Store {
         try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
             database.flush(waiting, handles);
         } catch (RocksDBException failed) {
-            throw health.fail("rows were not made durable in " + directory, failed);
+            throw health.fail("cannot flush rows to " + directory, failed);
         }
         unflushedBytes.addAndGet(-before);
     }
@@ -209,7 +210,7 @@ final class Store {
             byte[] value = database.get(column(keyspace).handle(), how, key.array(), key.offset(), key.length());
             return value == null ? null : Bytes.wrap(value);
         } catch (RocksDBException failed) {
-            throw health.fail("row " + key + " of keyspace " + keyspace.name() + " cannot be read", failed);
+            throw health.fail("cannot read row " + key + " of keyspace " + keyspace.name(), failed);
         }
     }
 
@@ -223,11 +224,13 @@ final class Store {
             try {
                 values = database.multiGetAsList(reading, Collections.nCopies(some.size(), handle), names);
             } catch (RocksDBException failed) {
-                throw health.fail("rows of keyspace " + keyspace.name() + " cannot be read", failed);
+                throw health.fail("cannot read rows of keyspace " + keyspace.name(), failed);
             }
             for (int i = 0; i < values.size(); i++) {
-                if (values.get(i) != null) {
-                    visitor.row(some.get(i), Bytes.wrap(values.get(i)));
+                // multiGet also returns null for a row that it failed to read; get throws in that case
+                Bytes value = values.get(i) == null ? get(keyspace, some.get(i), reading) : Bytes.wrap(values.get(i));
+                if (value != null) {
+                    visitor.row(some.get(i), value);
                 }
             }
         }

@@ -90,7 +90,7 @@ final class StoreCursor implements RowCursor, StoreUser {
             return true;
         } catch (RocksDBException failed) {
             throw store.health()
-                    .fail("rows of keyspace " + column.keyspace().name() + " after " + key + " cannot be read", failed);
+                    .fail("cannot read rows of keyspace " + column.keyspace().name() + " after " + key, failed);
         } finally {
             store.leave();
         }
@@ -123,7 +123,7 @@ final class StoreCursor implements RowCursor, StoreUser {
 
     private static Bytes present(@Nullable Bytes part) {
         if (part == null) {
-            throw new IllegalStateException("the cursor stands before the first row");
+            throw new IllegalStateException("the cursor has no current row: call next() first");
         }
         return part;
     }

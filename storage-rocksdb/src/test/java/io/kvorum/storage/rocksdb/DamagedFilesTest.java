@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,19 @@ final class DamagedFilesTest {
     }
 
     @Test
+    void sto8_getAllReportsADamagedBlockInsteadOfSkippingItsRows() {
+        StoreFiles.damageLargest(home);
+        List<Bytes> keys =
+                LongStream.range(0, ROWS).mapToObj(SampleStorage::key).toList();
+        try (StorageBackend storage = open()) {
+            assertThatThrownBy(() -> storage.getAll(SampleStorage.ROWS, keys, (key, value) -> {}))
+                    .isInstanceOf(StorageCorruptionException.class)
+                    .hasMessageContaining(".sst offset ");
+            assertThat(runtime.haltReason()).contains(".sst offset ");
+        }
+    }
+
+    @Test
     void sto8_damageThatNobodyReadsIsFoundByTheScrub() {
         Simulation simulation = new Simulation(1);
         SimulatedRuntime simulated = new SimulatedRuntime(simulation, "scrubbed", home);
@@ -120,7 +135,7 @@ final class DamagedFilesTest {
         Files.move(aside, current);
 
         Files.move(home.resolve("CURRENT"), aside);
-        assertRefused(home.resolve("CURRENT") + " is missing, but there are rows in gen-1");
+        assertRefused(home.resolve("CURRENT") + " is missing, but gen-1 contains data");
         Files.writeString(home.resolve("CURRENT"), "gen-");
         assertRefused(home.resolve("CURRENT") + " does not name a store");
         Files.writeString(home.resolve("CURRENT"), "gen-7\n");
@@ -172,7 +187,7 @@ final class DamagedFilesTest {
             try {
                 SampleStorage.name(storage, "next");
             } catch (StorageException told) {
-                assertThat(told).hasMessageContaining("was not written");
+                assertThat(told).hasMessageContaining("cannot write a batch");
             }
             Await.until(() -> runtime.haltReason() != null, 60, "the member is halted");
             assertThatThrownBy(storage::stats).isInstanceOf(StorageException.class);

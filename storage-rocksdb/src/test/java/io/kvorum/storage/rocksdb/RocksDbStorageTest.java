@@ -120,7 +120,7 @@ final class RocksDbStorageTest {
                                 SampleStorage.config(),
                                 SampleStorage.context(runtime, home.resolve("store"), List.of(other))))
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("has the form facts-1-64-SMALL and not facts-1-99-SMALL");
+                .hasMessageContaining("has the layout facts-1-64-SMALL, but facts-1-99-SMALL is required");
     }
 
     /** Without a flush: the buffers are written to files by themselves. */

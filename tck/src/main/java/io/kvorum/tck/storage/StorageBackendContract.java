@@ -443,6 +443,12 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
     }
 
     @Test
+    void required_sto8_aLookupDoesNotReportADamagedRowAsMissing() {
+        assumeTrue(durable(), "the backend is not durable");
+        DamagedLookups.check(this);
+    }
+
+    @Test
     void required_sto9_anInputOutputFailureMakesTheInstanceUnusable() {
         try (StorageSession session = new StorageSession(this)) {
             session.put(StorageSession.SMALL, Bytes.utf8("a"), Bytes.utf8("1"));

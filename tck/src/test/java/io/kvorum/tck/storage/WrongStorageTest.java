@@ -1,10 +1,16 @@
 package io.kvorum.tck.storage;
 
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.storage.KeyRange;
+import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.tck.ContractRun;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
 import io.kvorum.tck.sim.disk.SimulatedStorageFactory;
@@ -35,7 +41,35 @@ class WrongStorageTest {
 
         @Override
         public StorageBackend create(Config config, StorageContext context) {
+            if (flaw == StorageFlaw.STO_8_GET_ALL_SKIPS_DAMAGE) {
+                return skippingDamage(config, context);
+            }
             return new WrongStorage(() -> open(config, context), flaw);
+        }
+
+        /** The simulated storage detects damage when it opens. This one defers the report, and getAll never makes it. */
+        private StorageBackend skippingDamage(Config config, StorageContext context) {
+            try {
+                return open(config, context);
+            } catch (StorageCorruptionException damage) {
+                disk.list(context.directory()).forEach(disk::delete);
+                return new StorageDecorator(open(config, context)) {
+                    @Override
+                    public Bytes get(Keyspace keyspace, Bytes key) {
+                        throw damage;
+                    }
+
+                    @Override
+                    public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
+                        throw damage;
+                    }
+
+                    @Override
+                    public StorageSnapshot snapshot() {
+                        throw damage;
+                    }
+                };
+            }
         }
 
         private StorageBackend open(Config config, StorageContext context) {
@@ -112,6 +146,12 @@ class WrongStorageTest {
         }
     }
 
+    static class Sto8GetAllSkipsDamage extends Wrong {
+        Sto8GetAllSkipsDamage() {
+            super(StorageFlaw.STO_8_GET_ALL_SKIPS_DAMAGE);
+        }
+    }
+
     static class Sto9TriesAgain extends Wrong {
         Sto9TriesAgain() {
             super(StorageFlaw.STO_9_TRIES_AGAIN);
@@ -147,6 +187,7 @@ class WrongStorageTest {
                 notices(Sto6ReplacesBitByBit.class, "required_sto6_aReplacementThatFailsLeavesTheOldContent"),
                 notices(Sto7OneThread.class, "required_sto7_readersBesideTheWriterSeeWholeRowsInOrder"),
                 notices(Sto8ServesWhatIsLeft.class, "required_sto8_damageIsReportedAndNotServed"),
+                notices(Sto8GetAllSkipsDamage.class, "required_sto8_aLookupDoesNotReportADamagedRowAsMissing"),
                 notices(Sto9TriesAgain.class, "required_sto9_anInputOutputFailureMakesTheInstanceUnusable"),
                 notices(Sto10KeepsSpace.class, "required_sto10_spaceOfDeletedRowsComesBack"),
                 notices(Sto11IgnoresOffsets.class, "required_sto11_keysAndValuesMayBePartsOfLargerArrays"));

@@ -62,6 +62,12 @@ class WrongClusterConsensusTest {
                     "required_snapshot_aCrashAtAnyStepOfTakingItOverFindsAWayOn"),
             new Case(WrongRaftMembership.MembershipLearnerSaysFollower.class, "required_membership_oneBecomesThree"),
             new Case(
+                    WrongRaftMembership.MembershipPromotedLearnerDoesNotVote.class,
+                    "required_membership_aPromotedLearnerVotesWithoutARestart"),
+            new Case(
+                    WrongRaftMembership.MembershipPromotedLearnerDoesNotCampaign.class,
+                    "required_membership_aPromotedLearnerCanLeadWithoutARestart"),
+            new Case(
                     WrongRaftMembership.MembershipRefusalIsSilent.class,
                     "required_membership_aSecondChangeWaitsForTheFirst"),
             new Case(
@@ -93,7 +99,8 @@ class WrongClusterConsensusTest {
 
     @Test
     void eachTestOfTheContractIsProvenByAFlaw() {
-        List<String> tests = Arrays.stream(ClusterConsensusContract.class.getDeclaredMethods())
+        List<String> tests = Stream.of(ClusterConsensusContract.class, ClusterConsensusContract.class.getSuperclass())
+                .flatMap(contract -> Arrays.stream(contract.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))
                 .map(Method::getName)
                 .toList();

@@ -58,6 +58,40 @@ final class WrongRaftMembership {
         }
     }
 
+    /** A member that joined never sends these kinds of message until it is restarted. */
+    private static final class JoinedMemberOmits extends WrongRaft.Flaw {
+        private final List<Integer> kinds;
+
+        JoinedMemberOmits(Integer... kinds) {
+            this.kinds = List.of(kinds);
+        }
+
+        @Override
+        PeerTransport peers(PeerTransport peers, ConsensusContext context) {
+            if (!(context.bootstrap() instanceof Bootstrap.Join)) {
+                return peers;
+            }
+            return new PeerDecorator(peers) {
+                @Override
+                protected Bytes outgoing(String channel, MemberId to, Bytes message) {
+                    return kinds.stream().anyMatch(kind -> WrongMessages.is(channel, kind, message)) ? null : message;
+                }
+            };
+        }
+    }
+
+    static class MembershipPromotedLearnerDoesNotVote extends WrongRaft {
+        MembershipPromotedLearnerDoesNotVote() {
+            super(() -> new JoinedMemberOmits(WrongMessages.VOTE_RESPONSE, WrongMessages.PRE_VOTE_REQUEST));
+        }
+    }
+
+    static class MembershipPromotedLearnerDoesNotCampaign extends WrongRaft {
+        MembershipPromotedLearnerDoesNotCampaign() {
+            super(() -> new JoinedMemberOmits(WrongMessages.PRE_VOTE_REQUEST));
+        }
+    }
+
     static class MembershipRefusalIsSilent extends WrongRaft {
         MembershipRefusalIsSilent() {
             super(() -> Flaw.ofChanges((consensus, change, context, onFailure) ->

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.Bootstrap;
-import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.consensus.ConsensusStatus;
-import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.tck.BrokenRule;
 import io.kvorum.tck.Slices;
@@ -22,10 +20,8 @@ import io.kvorum.tck.sim.disk.DiskObserver;
 import io.kvorum.tck.sim.disk.DiskStep;
 import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * time, threads and chance from its runtime only. An instance serves one test.
  */
 @ExtendWith(BrokenRule.class)
-public abstract class ClusterConsensusContract {
+public abstract class ClusterConsensusContract extends ClusterMembershipContract {
     @RegisterExtension
     final TimeLimit limit = TimeLimit.simulated();
 
@@ -50,6 +46,7 @@ public abstract class ClusterConsensusContract {
     protected abstract Config config(ConsensusFactory factory);
 
     /** Seed of the simulated world. */
+    @Override
     protected long seed() {
         return 1;
     }
@@ -68,22 +65,16 @@ public abstract class ClusterConsensusContract {
      */
     protected void worldBegins(SimulatedNetwork network) {}
 
-    private ConsensusCluster cluster;
-
     @BeforeEach
     void makeCluster() {
         begin(seed());
     }
 
-    private void begin(long worldSeed) {
+    @Override
+    void begin(long worldSeed) {
         ConsensusFactory factory = factory();
         cluster = new ConsensusCluster(worldSeed, factory, config(factory));
         worldBegins(cluster.network());
-    }
-
-    @AfterEach
-    void noRuleWasBroken() {
-        assertThat(cluster.history().violations()).isEmpty();
     }
 
     @Test
@@ -418,184 +409,5 @@ public abstract class ClusterConsensusContract {
         proposeAll(cluster.awaitLeader(), "missed", commands);
         cluster.runFor(Duration.ofSeconds(30));
         return away;
-    }
-
-    @Test
-    void required_membership_oneBecomesThree() {
-        cluster.found(1);
-        ClusterMember first = cluster.awaitLeader();
-        proposeAll(first, "alone", 300);
-        ClusterMember second = cluster.newMember(2);
-        change(first, new MembershipChange.Add(second.member(true)), "learner");
-        second.start(new Bootstrap.Join(first.machine().applied().membership()));
-        cluster.awaitAgreement();
-        cluster.await(
-                () -> second.consensus().status().role() == ConsensusStatus.Role.LEARNER, "for the learner to say so");
-        change(first, new MembershipChange.Promote(second.id()), "promote");
-        ClusterMember third = cluster.newMember(3);
-        change(first, new MembershipChange.Add(third.member(false)), "voter");
-        third.start(new Bootstrap.Join(first.machine().applied().membership()));
-        cluster.awaitAgreement();
-        assertThat(first.machine().applied().membership().voters())
-                .containsExactly(first.id(), second.id(), third.id());
-        first.crash(CrashLoss.ALL_UNSYNCED);
-        ClusterMember successor = cluster.awaitLeaderOtherThan(first);
-        successor.propose("without the first");
-        cluster.awaitCommands(301, second, third);
-    }
-
-    @Test
-    void required_membership_aSecondChangeWaitsForTheFirst() {
-        cluster.found(3);
-        ClusterMember leader = cluster.awaitLeader();
-        List<ProposalFailure> failures = new ArrayList<>();
-        leader.consensus()
-                .changeMembership(
-                        new MembershipChange.Remove(cluster.otherThan(leader).id()),
-                        Slices.utf8("first"),
-                        failures::add);
-        leader.consensus()
-                .changeMembership(
-                        new MembershipChange.Add(cluster.newMember(4).member(false)),
-                        Slices.utf8("second"),
-                        failures::add);
-        cluster.await(() -> !failures.isEmpty(), "for the second change to be refused");
-        assertThat(failures).singleElement().isInstanceOf(ProposalFailure.Dropped.class);
-    }
-
-    @Test
-    void required_membership_aLeaderCanBeRemoved() {
-        for (int size = 2; size <= 5; size++) {
-            begin(seed());
-            removeLeaderOf(size);
-            noRuleWasBroken();
-        }
-    }
-
-    private void removeLeaderOf(int size) {
-        cluster.found(size);
-        ClusterMember leader = cluster.awaitLeader();
-        change(leader, new MembershipChange.Remove(leader.id()), "remove the leader");
-        // As a server does that finds itself removed
-        leader.crash(CrashLoss.NOTHING);
-        ClusterMember successor = cluster.awaitLeaderOtherThan(leader);
-        successor.propose("without the old leader");
-        cluster.await(() -> successor.machine().commandCount() == 1, "for a command without the old leader");
-        assertThat(successor.machine().applied().membership().members()).hasSize(size - 1);
-        assertThat(successor.machine().applied().membership().removed()).containsExactly(leader.id());
-    }
-
-    @Test
-    void required_membership_aFollowerCanBeRemoved() {
-        for (int size = 2; size <= 5; size++) {
-            begin(seed());
-            removeFollowerOf(size);
-            noRuleWasBroken();
-        }
-    }
-
-    private void removeFollowerOf(int size) {
-        cluster.found(size);
-        ClusterMember leader = cluster.awaitLeader();
-        ClusterMember follower = cluster.otherThan(leader);
-        change(leader, new MembershipChange.Remove(follower.id()), "remove a follower");
-        leader.propose("without it");
-        cluster.await(() -> leader.machine().commandCount() == 1, "for a command without it");
-        cluster.await(
-                () -> follower.machine().applied().membership().removed().contains(follower.id()),
-                "for the member to learn that it was removed");
-        cluster.runFor(Duration.ofSeconds(10));
-        assertThat(leader.leads()).as("the removed member disturbs nobody").isTrue();
-    }
-
-    @Test
-    void required_membership_newAddressesReachEverybody() {
-        cluster.found(3);
-        ClusterMember leader = cluster.awaitLeader();
-        ClusterMember moved = cluster.otherThan(leader);
-        change(
-                leader,
-                new MembershipChange.UpdateAddresses(moved.id(), List.of("http://elsewhere:2380")),
-                "new addresses");
-        cluster.awaitAgreement();
-        cluster.members()
-                .forEach(member -> assertThat(member.machine()
-                                .applied()
-                                .membership()
-                                .find(moved.id())
-                                .orElseThrow()
-                                .peerUrls())
-                        .containsExactly("http://elsewhere:2380"));
-    }
-
-    @Test
-    void required_membership_aMemberThatSleptThroughManyChangesIsFound() {
-        cluster.found(3);
-        ClusterMember leader = cluster.awaitLeader();
-        ClusterMember away = cluster.otherThan(leader);
-        ClusterMember other = cluster.otherThan(leader, away);
-        away.crash(CrashLoss.NOTHING);
-        for (long id = 4; id <= 5; id++) {
-            ClusterMember added = cluster.newMember(id);
-            change(leader, new MembershipChange.Add(added.member(false)), "add " + id);
-            added.start(new Bootstrap.Join(leader.machine().applied().membership()));
-            cluster.awaitAgreement();
-        }
-        change(leader, new MembershipChange.Remove(other.id()), "remove the other");
-        other.crash(CrashLoss.NOTHING);
-        change(leader, new MembershipChange.Remove(leader.id()), "remove the leader");
-        leader.crash(CrashLoss.NOTHING);
-        ClusterMember present = cluster.awaitLeaderOtherThan(leader);
-        // Nobody of those whom it knows is there any more
-        away.restart();
-        present.propose("for all");
-        cluster.await(() -> away.machine().commandCount() == 1, "for the one who slept");
-    }
-
-    @Test
-    void required_membership_forceNewGoesOnAloneWithWhatWasCommitted() {
-        cluster.found(3);
-        ClusterMember leader = cluster.awaitLeader();
-        proposeAll(leader, "command", 30);
-        cluster.awaitAgreement();
-        cluster.members().forEach(member -> member.crash(CrashLoss.RANDOM));
-        ClusterMember survivor = cluster.members().get(2);
-        survivor.start(new Bootstrap.ForceNew());
-        cluster.await(survivor::leads, "for the survivor to lead");
-        survivor.propose("alone");
-        cluster.awaitCommands(31, survivor);
-        assertThat(survivor.machine().applied().membership().voters()).containsExactly(survivor.id());
-        survivor.crash(CrashLoss.ALL_UNSYNCED);
-        survivor.restart();
-        cluster.await(survivor::leads, "for the survivor to lead again");
-    }
-
-    /** Has a change made at a member, and waits until it has applied it. */
-    private void change(ClusterMember at, MembershipChange change, String context) {
-        boolean[] asked = new boolean[1];
-        cluster.await(
-                () -> {
-                    if (!asked[0]) {
-                        asked[0] = true;
-                        // Refused while another change is under way or the leader is new
-                        at.consensus().changeMembership(change, Slices.utf8(context), failure -> asked[0] = false);
-                    }
-                    return at.machine().changes().stream()
-                            .map(CommittedEntry.MembershipChanged::context)
-                            .anyMatch(Bytes.utf8(context)::equals);
-                },
-                "for " + context);
-    }
-
-    /** Proposes commands, some at a time, and waits until this member has applied all. */
-    private void proposeAll(ClusterMember at, String name, int count) {
-        int before = at.machine().commandCount();
-        for (int i = 1; i <= count; i++) {
-            at.propose(name + " " + i + " ".repeat(40));
-            if (i % 20 == 0 || i == count) {
-                int expected = before + i;
-                cluster.await(() -> at.machine().commandCount() == expected, "for " + expected + " commands");
-            }
-        }
     }
 }

@@ -32,8 +32,8 @@ final class Appender extends LogAppenderBase {
     private static final Logger LOG = LoggerFactory.getLogger(Appender.class);
     private static final int BATCH_BYTES = 1 << 20;
     private static final int BATCH_ENTRIES = 4_096;
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(50);
-    private static final Duration PAUSE_AFTER_SNAPSHOT = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+    private static final Duration LONG_RETRY_DELAY = Duration.ofSeconds(1);
 
     /** A request that is not answered yet. */
     private record Sent(
@@ -87,7 +87,16 @@ final class Appender extends LogAppenderBase {
         try {
             while (isRunning()) {
                 long now = replication.clock().nanoseconds();
-                step(now);
+                try {
+                    step(now);
+                } catch (RaftLogIOException | RuntimeException failure) {
+                    // Ratis 3.2.2 does not restart an appender that fails. The log may have been purged while it was
+                    // being read.
+                    if (isRunning()) {
+                        LOG.warn("replication to member {} failed; retrying", id, failure);
+                    }
+                    pause(LONG_RETRY_DELAY);
+                }
                 long pause = Math.max(
                         1_000_000, lastSentNanos + replication.heartbeat().toNanos() - now);
                 if (news.tryAcquire(Math.min(pause, waitNanos(now)), TimeUnit.NANOSECONDS)) {
@@ -134,7 +143,7 @@ final class Appender extends LogAppenderBase {
                     && !replication.snapshots().reaches(id)) {
                 // A state is not copied for a member that is away
                 keepAlive(now);
-                pause(PAUSE_AFTER_SNAPSHOT);
+                pause(LONG_RETRY_DELAY);
             } else if (hasAppendEntries() && isBehindLog()) {
                 LOG.info("member {} needs entries that the log no longer has: it gets a snapshot", id);
                 CompletableFuture<Long> sending = replication.snapshots().send(id);
@@ -244,7 +253,7 @@ final class Appender extends LogAppenderBase {
 
     private void take(Sent sent) {
         if (sent.reply().isCompletedExceptionally()) {
-            pause(PAUSE_AFTER_FAILURE);
+            pause(RETRY_DELAY);
             return;
         }
         AppendEntriesReplyProto reply = sent.reply().join();
@@ -267,7 +276,7 @@ final class Appender extends LogAppenderBase {
     private void endSnapshot(CompletableFuture<Long> sending) {
         snapshot = Optional.empty();
         if (sending.isCompletedExceptionally()) {
-            pause(PAUSE_AFTER_SNAPSHOT);
+            pause(LONG_RETRY_DELAY);
         } else {
             getFollower().setSnapshotIndex(Indexes.toRatis(sending.join()));
             getLeaderState().onFollowerSuccessAppendEntries(getFollower());

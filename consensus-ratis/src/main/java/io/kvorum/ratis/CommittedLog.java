@@ -64,17 +64,25 @@ final class CommittedLog extends BaseStateMachine {
     private final Optional<TermIndex> base;
     private final Delivery delivery;
     private final FirstPromise promise;
+    private final DirectorySync sync;
     private final NodeRuntime runtime;
     private final Events events;
     private final ConcurrentNavigableMap<Long, RaftConfigurationProto> configurations = new ConcurrentSkipListMap<>();
     private volatile AppliedState given;
     private volatile boolean ready;
 
-    CommittedLog(AppliedState base, Delivery delivery, FirstPromise promise, NodeRuntime runtime, Events events) {
+    CommittedLog(
+            AppliedState base,
+            Delivery delivery,
+            FirstPromise promise,
+            DirectorySync sync,
+            NodeRuntime runtime,
+            Events events) {
         this.base = Indexes.toRatis(base);
         this.given = base;
         this.delivery = delivery;
         this.promise = promise;
+        this.sync = sync;
         this.runtime = runtime;
         this.events = events;
     }
@@ -95,6 +103,13 @@ final class CommittedLog extends BaseStateMachine {
     @SuppressWarnings("NullAway")
     public SnapshotInfo getLatestSnapshot() {
         return base.map(Base::new).orElse(null);
+    }
+
+    /** Ratis calls this before each sync of its log. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        sync.beforeLogSync();
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -160,6 +175,8 @@ final class CommittedLog extends BaseStateMachine {
 
     private void pass(CommittedEntry entry, long bytes) throws InterruptedIOException {
         promise.give();
+        // A single voter elects itself without a request
+        sync.afterTerm(entry.term());
         try {
             delivery.apply(entry, bytes);
         } catch (InterruptedException stopped) {

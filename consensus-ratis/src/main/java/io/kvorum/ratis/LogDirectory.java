@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,25 +27,84 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.SizeInBytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The files of one member: Ratis' own, below a folder named after the cluster, and two beside it. {@code founders} has the first
  * configuration, which Ratis writes only with its first entry, and {@code snapshot} index and configuration of the last snapshot.
  */
 final class LogDirectory {
+    /** Ends the message about a log that cannot be used. */
+    static final String REMEDY =
+            "Restore the whole data directory, or remove this member from the cluster and add a new one";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
     private static final String OPEN = "log_inprogress_";
     private static final String CLOSED = "log_";
 
     private final Path root;
+    private final Path group;
     private final Path current;
 
     LogDirectory(Path root, UUID group) {
         this.root = root;
-        this.current = root.resolve(group.toString()).resolve("current");
+        this.group = root.resolve(group.toString());
+        this.current = this.group.resolve("current");
     }
 
     Path root() {
         return root;
+    }
+
+    Path group() {
+        return group;
+    }
+
+    /** The directory with the segments, the term and the vote. */
+    Path current() {
+        return current;
+    }
+
+    /** The segment that Ratis appends to. */
+    Optional<Path> openSegment() {
+        return segments().stream()
+                .reduce((older, newer) -> newer)
+                .filter(segment -> segment.getFileName().toString().startsWith(OPEN));
+    }
+
+    /**
+     * Drops a torn write from the end of the log, and syncs the rest: Ratis treats every entry that it finds as durable.
+     *
+     * @param required the last entry, as Ratis counts, that is known to have been synced
+     * @throws ComponentException if the segment is damaged; it is left unchanged
+     */
+    void recoverOpenSegment(long required) {
+        Optional<Path> open = openSegment();
+        if (open.isEmpty()) {
+            return;
+        }
+        Path segment = open.get();
+        try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+            Optional<OpenSegment.Defect> found = new OpenSegment(Files.readAllBytes(segment), start(segment)).defect();
+            if (found.isPresent()) {
+                OpenSegment.Defect defect = found.get();
+                long entry = Indexes.fromRatis(defect.index());
+                if (!defect.torn() || defect.index() <= required) {
+                    throw new ComponentException("the Ratis log segment " + segment + " is damaged at offset "
+                            + defect.offset() + " (entry " + entry + "). " + REMEDY);
+                }
+                LOG.warn(
+                        "dropping a torn write from {}, starting at offset {} (entry {})",
+                        segment,
+                        defect.offset(),
+                        entry);
+                channel.truncate(defect.offset());
+            }
+            channel.force(true);
+        } catch (IOException failure) {
+            throw new ComponentException("cannot recover the Ratis log segment " + segment + ": " + failure, failure);
+        }
     }
 
     /** Whether Ratis has ever begun here. */
@@ -165,6 +225,7 @@ final class LogDirectory {
         try {
             for (int i = segments.size() - 1; i >= 0; i--) {
                 Files.delete(segments.get(i));
+                sync(current);
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -232,11 +293,15 @@ final class LogDirectory {
                 channel.force(true);
             }
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-                folder.force(true);
-            }
+            sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
+        }
+    }
+
+    static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 }

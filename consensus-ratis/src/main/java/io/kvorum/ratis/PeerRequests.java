@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -26,6 +27,7 @@ final class PeerRequests implements PeerReceiver {
 
     private final Lane lane;
     private final FirstPromise promise;
+    private final DirectorySync sync;
     private final Supplier<Optional<RatisNode>> node;
     private final Proposals proposals;
     private final Reads reads;
@@ -35,6 +37,7 @@ final class PeerRequests implements PeerReceiver {
     PeerRequests(
             Lane lane,
             FirstPromise promise,
+            DirectorySync sync,
             Supplier<Optional<RatisNode>> node,
             Proposals proposals,
             Reads reads,
@@ -42,6 +45,7 @@ final class PeerRequests implements PeerReceiver {
             Metrics metrics) {
         this.lane = lane;
         this.promise = promise;
+        this.sync = sync;
         this.node = node;
         this.proposals = proposals;
         this.reads = reads;
@@ -109,14 +113,21 @@ final class PeerRequests implements PeerReceiver {
             throws IOException {
         require(from, request.getServerRequest());
         promise.give();
-        return CompletableFuture.completedFuture(encode(running.server().requestVote(request)));
+        RequestVoteReplyProto reply = running.server().requestVote(request);
+        if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
+            sync.afterVote();
+        }
+        return CompletableFuture.completedFuture(encode(reply));
     }
 
     private CompletableFuture<Bytes> append(MemberId from, RatisNode running, AppendEntriesRequestProto request)
             throws IOException {
         require(from, request.getServerRequest());
         promise.give();
-        return running.server().appendEntriesAsync(request).thenApply(PeerRequests::encode);
+        return running.append(request).thenApply(reply -> {
+            sync.afterTerm(request.getLeaderTerm());
+            return encode(reply);
+        });
     }
 
     private static CompletableFuture<Bytes> campaign(

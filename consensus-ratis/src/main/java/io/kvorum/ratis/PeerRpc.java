@@ -31,13 +31,15 @@ final class PeerRpc implements RaftServerRpc {
     private final RpcType type;
     private final PeerChannel channel;
     private final FirstPromise promise;
+    private final DirectorySync sync;
     private final Duration timeout;
 
     /** @param timeout after it an answer is not waited for any more */
-    PeerRpc(RpcType type, PeerChannel channel, FirstPromise promise, Duration timeout) {
+    PeerRpc(RpcType type, PeerChannel channel, FirstPromise promise, DirectorySync sync, Duration timeout) {
         this.type = type;
         this.channel = channel;
         this.promise = promise;
+        this.sync = sync;
         this.timeout = timeout;
     }
 
@@ -49,6 +51,9 @@ final class PeerRpc implements RaftServerRpc {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         promise.give();
+        if (!request.getPreVote()) {
+            sync.afterVote();
+        }
         return wait(ask(
                 request.getServerRequest(), PeerMessage.Kind.VOTE, request, timeout, RequestVoteReplyProto::parseFrom));
     }

@@ -24,10 +24,12 @@ final class RatisConsensus implements Consensus {
 
     private final RatisSettings settings;
     private final ConsensusContext context;
+    private final DirectorySync.Disk disk;
     private volatile Optional<RatisMember> member = Optional.empty();
     private volatile boolean closed;
 
-    RatisConsensus(RatisSettings settings, ConsensusContext context) {
+    RatisConsensus(RatisSettings settings, ConsensusContext context, DirectorySync.Disk disk) {
+        this.disk = disk;
         this.settings = settings;
         this.context = context;
     }
@@ -38,7 +40,7 @@ final class RatisConsensus implements Consensus {
             throw new IllegalStateException("consensus is started once");
         }
         AppliedState applied = machine.applied();
-        RatisMember started = new RatisMember(settings, context, machine, applied);
+        RatisMember started = new RatisMember(settings, context, disk, machine, applied);
         member = Optional.of(started);
         started.start(applied);
     }
@@ -95,12 +97,9 @@ final class RatisConsensus implements Consensus {
                 : status;
     }
 
-    /** How many members vote in Ratis now; 0 while it passes from one configuration to the next. */
-    int voters() {
-        return member.flatMap(RatisMember::node)
-                .flatMap(node -> Configuration.read(node.configuration()))
-                .map(configuration -> configuration.voters().size())
-                .orElse(0);
+    /** The current configuration of Ratis; empty during joint consensus. */
+    Optional<Configuration> configuration() {
+        return member.flatMap(RatisMember::node).flatMap(node -> Configuration.read(node.configuration()));
     }
 
     @Override

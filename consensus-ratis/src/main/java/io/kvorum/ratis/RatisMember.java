@@ -1,5 +1,6 @@
 package io.kvorum.ratis;
 
+import io.kvorum.ratis.RatisNode.StartRole;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.Bootstrap;
@@ -50,6 +51,7 @@ final class RatisMember {
     private final RaftGroupId group;
     private final LogDirectory directory;
     private final FirstPromise promise;
+    private final DirectorySync sync;
     private final PeerTransport peers;
     private final Delivery delivery;
     private final Replication replication;
@@ -66,7 +68,11 @@ final class RatisMember {
     private long toldTerm = -1;
 
     RatisMember(
-            RatisSettings settings, ConsensusContext context, ReplicatedStateMachine machine, AppliedState applied) {
+            RatisSettings settings,
+            ConsensusContext context,
+            DirectorySync.Disk disk,
+            ReplicatedStateMachine machine,
+            AppliedState applied) {
         this.settings = settings;
         this.context = context;
         this.runtime = context.runtime();
@@ -75,6 +81,7 @@ final class RatisMember {
         this.group = RaftGroupId.valueOf(cluster);
         this.directory = new LogDirectory(context.directory(), cluster);
         this.promise = new FirstPromise(context);
+        this.sync = new DirectorySync(directory, disk, runtime);
         this.peers = context.peers();
         this.upkeep = runtime.lane("ratis-upkeep", 1_024);
         this.delivery = new Delivery(
@@ -101,6 +108,7 @@ final class RatisMember {
         channel.receive(new PeerRequests(
                 runtime.lane("ratis-requests", REQUESTS_MAX),
                 promise,
+                sync,
                 () -> node,
                 proposals,
                 reads,
@@ -149,7 +157,18 @@ final class RatisMember {
     }
 
     private void run(AppliedState base, Optional<Configuration> founders, Membership members) {
-        CommittedLog committed = new CommittedLog(base, delivery, promise, runtime, new CommittedLog.Events() {
+        boolean alone = members.voters().equals(List.of(self));
+        RatisNode started = startRatis(base, founders, alone ? StartRole.ONLY_VOTER : StartRole.MEMBER);
+        // Ratis reads its role from the log, so it is known only now
+        if (started.info().isListener()) {
+            started.close();
+            started = startRatis(base, founders, StartRole.LISTENER);
+        }
+        node = Optional.of(started);
+    }
+
+    private RatisNode startRatis(AppliedState base, Optional<Configuration> founders, StartRole role) {
+        CommittedLog committed = new CommittedLog(base, delivery, promise, sync, runtime, new CommittedLog.Events() {
             @Override
             public void beforeAppend(TransactionContext command) throws IOException {
                 proposals.beforeAppend(
@@ -180,18 +199,18 @@ final class RatisMember {
                 });
             }
         });
-        boolean alone = members.voters().equals(List.of(self));
-        node = Optional.of(RatisNode.start(
+        return RatisNode.start(
                 self,
                 group,
                 founders.map(Configuration::allPeers).orElse(List.of()),
-                alone,
+                role,
                 directory,
                 settings,
                 new PeerRpcType.Links(
-                        type -> new PeerRpc(type, peers.channel(PeerRequests.CHANNEL), promise, settings.election()),
+                        type -> new PeerRpc(
+                                type, peers.channel(PeerRequests.CHANNEL), promise, sync, settings.election()),
                         replication),
-                committed));
+                committed);
     }
 
     /** Looks after what Ratis tells nobody. */
@@ -205,13 +224,6 @@ final class RatisMember {
             memberships.introduce();
             if (!running.info().isAlive()) {
                 ended(running);
-            } else if (running.info().isListener()
-                    && Configuration.read(running.configuration())
-                            .filter(now -> now.voters().contains(self))
-                            .isPresent()) {
-                // Ratis gives a member its role when it starts
-                LOG.info("this member votes from now on");
-                restart(running);
             }
         });
         runtime.schedule(upkeep, settings.heartbeat(), this::tick);
@@ -247,16 +259,6 @@ final class RatisMember {
                 .orElseThrow(() -> new IllegalStateException("this member does not lead any more"));
         return LogProtoUtils.toLogEntryProto(
                 running.configuration(), running.info().getCurrentTerm(), 0);
-    }
-
-    private synchronized void restart(RatisNode running) {
-        if (stopped) {
-            return;
-        }
-        node = Optional.empty();
-        running.close();
-        AppliedState reached = running.committed().given();
-        run(reached, Optional.empty(), reached.membership());
     }
 
     private CompletableFuture<Void> install(SnapshotHead head, SnapshotSink sink) {
@@ -375,6 +377,7 @@ final class RatisMember {
         }
         proposals.stop();
         reads.stop();
+        sync.close();
     }
 
     private void handOver() {

@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -22,6 +24,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
@@ -43,6 +46,18 @@ final class RatisNode implements AutoCloseable {
     private final RaftServer.Division division;
     private final CommittedLog committed;
 
+    /** Decides the first election timeout. */
+    enum StartRole {
+        /** No other member votes, so there is no leader to wait for. */
+        ONLY_VOTER,
+        MEMBER,
+        /**
+         * Ratis' name for a learner. At the promotion, Ratis 3.2.2 waits for the listener's timer thread while it holds a lock that this
+         * thread takes whenever the timer expires. So its first timeout is very long; the follower gets a new timer.
+         */
+        LISTENER
+    }
+
     private RatisNode(RaftServer server, RaftServer.Division division, CommittedLog committed) {
         this.server = server;
         this.division = division;
@@ -53,13 +68,12 @@ final class RatisNode implements AutoCloseable {
      * Starts Ratis.
      *
      * @param initial the members if the files have none yet
-     * @param alone whether no other member votes, so that this one need not wait for a leader
      */
     static RatisNode start(
             MemberId self,
             RaftGroupId group,
             List<RaftPeer> initial,
-            boolean alone,
+            StartRole role,
             LogDirectory directory,
             RatisSettings settings,
             PeerRpcType.Links links,
@@ -74,7 +88,7 @@ final class RatisNode implements AutoCloseable {
                     .setServerId(Configuration.peerId(self))
                     .setGroup(RaftGroup.valueOf(group, initial))
                     .setOption(RaftStorage.StartupOption.RECOVER)
-                    .setProperties(properties(directory, settings, alone))
+                    .setProperties(properties(directory, settings, role))
                     .setParameters(PeerRpcType.parameters(links))
                     .setStateMachine(committed)
                     .build();
@@ -110,7 +124,7 @@ final class RatisNode implements AutoCloseable {
         }
     }
 
-    private static RaftProperties properties(LogDirectory directory, RatisSettings settings, boolean alone) {
+    private static RaftProperties properties(LogDirectory directory, RatisSettings settings, StartRole role) {
         RaftProperties properties = new RaftProperties();
         RaftConfigKeys.Rpc.setType(properties, new PeerRpcType());
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.root().toFile()));
@@ -120,11 +134,20 @@ final class RatisNode implements AutoCloseable {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, election);
         RaftServerConfigKeys.Rpc.setTimeoutMax(
                 properties, duration(settings.election().multipliedBy(2)));
-        TimeDuration first = alone ? duration(settings.heartbeat()) : election;
+        TimeDuration first = switch (role) {
+            case ONLY_VOTER -> duration(settings.heartbeat());
+            case MEMBER -> election;
+            case LISTENER -> duration(Duration.ofDays(10));
+        };
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, first);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, duration(Duration.ofNanos(2 * first.toLong(TimeUnit.NANOSECONDS))));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, settings.preVote());
+        // How long a leader that lost its majority does not campaign; 10 s by default. Ratis also makes a leader step
+        // down after a
+        // JVM pause of this length, so it is not shorter than the longest election timeout.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                properties, duration(settings.election().multipliedBy(2)));
         // A cluster of one becomes one of two, and of three
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);
         // A member that slept goes on; others have elected a leader meanwhile
@@ -142,6 +165,7 @@ final class RatisNode implements AutoCloseable {
     private static void log(RaftProperties properties, RatisSettings settings) {
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 properties, SizeInBytes.valueOf(RatisSettings.ENTRY_BYTES_MAX + 1024));
+        RaftServerConfigKeys.Log.setForceSyncNum(properties, OpenSegment.UNSYNCED_ENTRIES_MAX);
         // It would write an entry of its own after each commit
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // A whole segment goes at a time, so they are small where few entries are kept
@@ -191,9 +215,37 @@ final class RatisNode implements AutoCloseable {
      * at that moment would have the end wait for the request, and the request for the end.
      */
     boolean governs() {
-        return leads()
-                && configuration().getCurrentPeers().stream()
-                        .anyMatch(peer -> peer.getId().equals(server.getId()));
+        return leads() && isVoter();
+    }
+
+    private boolean isVoter() {
+        return configuration().getCurrentPeers().stream()
+                .anyMatch(peer -> peer.getId().equals(server.getId()));
+    }
+
+    /**
+     * Passes a leader's request to Ratis.
+     *
+     * <p>A member that joined neither votes nor campaigns until a request says that it is no longer initializing. The leader sets that
+     * flag wrongly for learners: the one that added the learner never clears it, not even after the promotion, and every later one clears
+     * it too early, so that the learner campaigns and Ratis shuts it down. This member therefore decides by its own configuration.
+     */
+    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        boolean initializing = !isVoter() && !makesVoter(request);
+        return server.appendEntriesAsync(
+                request.getInitializing() == initializing
+                        ? request
+                        : request.toBuilder().setInitializing(initializing).build());
+    }
+
+    /** Whether the request fits this log and brings a configuration in which this member votes. */
+    private boolean makesVoter(AppendEntriesRequestProto request) {
+        return request.getEntriesList().stream()
+                        .flatMap(entry -> entry.getConfigurationEntry().getPeersList().stream())
+                        .anyMatch(peer -> peer.getId().equals(server.getId().toByteString()))
+                && (!request.hasPreviousLog()
+                        || request.getPreviousLog().getIndex() == log().getSnapshotIndex()
+                        || log().contains(TermIndex.valueOf(request.getPreviousLog())));
     }
 
     /** Appends a command. May wait for the disk. */

@@ -36,6 +36,7 @@ final class ClusterMember {
     private final RatisSettings settings;
     private final CommonHistory history;
     private final Map<Bytes, List<ProposalFailure>> failures = new ConcurrentHashMap<>();
+    private DirectorySync.Disk disk = LogDirectory::sync;
     private int lives;
     private volatile boolean promised;
     private KeptMachine.Kept kept = KeptMachine.Kept.NOTHING;
@@ -66,10 +67,16 @@ final class ClusterMember {
         consensus = new RatisConsensus(
                 settings,
                 new FixedConsensusContext(
-                        runtime, id, 0xc1, bootstrap, directory, null, peers, promised, () -> promised = true));
+                        runtime, id, 0xc1, bootstrap, directory, null, peers, promised, () -> promised = true),
+                disk);
         consensus.start(machine);
         peers.start();
         alive = true;
+    }
+
+    /** Takes effect at the next start. */
+    void useDisk(DirectorySync.Disk replacement) {
+        disk = replacement;
     }
 
     LogDirectory log() {
@@ -131,6 +138,15 @@ final class ClusterMember {
     /** From now on nobody hears this member, and it hears nobody. */
     void cut() {
         peers.cut();
+    }
+
+    /** Vote and pre-vote requests that this member has tried to send since it started. */
+    int voteRequests() {
+        return peers.voteRequests();
+    }
+
+    void throwOnNextAppend() {
+        peers.throwOnNextAppend();
     }
 
     void heal() {

@@ -15,10 +15,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A transport whose member can be cut off from all others, and joined to them again. */
 final class CuttableTransport implements PeerTransport {
     private final PeerTransport transport;
+    private final AtomicInteger voteRequests = new AtomicInteger();
+    private final AtomicBoolean throwNext = new AtomicBoolean();
     private volatile boolean cut;
 
     CuttableTransport(PeerTransport transport) {
@@ -27,6 +31,15 @@ final class CuttableTransport implements PeerTransport {
 
     void cut() {
         cut = true;
+    }
+
+    int voteRequests() {
+        return voteRequests.get();
+    }
+
+    /** The next append request fails with an exception in the calling thread. */
+    void throwOnNextAppend() {
+        throwNext.set(true);
     }
 
     void heal() {
@@ -83,6 +96,12 @@ final class CuttableTransport implements PeerTransport {
 
         @Override
         public CompletionStage<Bytes> call(PeerTarget to, Bytes request, Duration timeout) {
+            if (PeerMessage.kind(request) == PeerMessage.Kind.VOTE) {
+                voteRequests.incrementAndGet();
+            }
+            if (PeerMessage.kind(request) == PeerMessage.Kind.APPEND && throwNext.getAndSet(false)) {
+                throw new IllegalStateException("injected by the test");
+            }
             return cut ? lost() : channel.call(to, request, timeout);
         }
 

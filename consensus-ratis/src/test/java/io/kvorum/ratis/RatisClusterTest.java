@@ -24,6 +24,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for several members, which the contract kit shows in virtual time only, on real threads and files. */
 final class RatisClusterTest {
@@ -35,6 +37,7 @@ final class RatisClusterTest {
     private final String network = UUID.randomUUID().toString();
     private final CommonHistory history = new CommonHistory();
     private final List<ClusterMember> members = new ArrayList<>();
+    private RatisSettings settings = new RatisSettings(Duration.ofMillis(50), Duration.ofMillis(1_000), true, 50, 10);
 
     @AfterEach
     void noRuleWasBroken() {
@@ -43,7 +46,6 @@ final class RatisClusterTest {
     }
 
     private ClusterMember newMember(long id) {
-        RatisSettings settings = new RatisSettings(Duration.ofMillis(50), Duration.ofMillis(1_000), true, 50, 10);
         ClusterMember member = new ClusterMember(id, directory.resolve("member-" + id), network, settings, history);
         members.add(member);
         return member;
@@ -257,8 +259,98 @@ final class RatisClusterTest {
         awaitCommands(1_001, second, third);
     }
 
+    /** The other survivor lacks a committed entry, so only the promoted member can win the election. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void membership_aPromotedLearnerCanLeadWithoutARestart(boolean restartedAsLearner) {
+        found(2);
+        ClusterMember learner = addLearner();
+        if (restartedAsLearner) {
+            learner.stop();
+            learner.restart();
+        }
+        change(awaitLeader(), new MembershipChange.Promote(learner.id()), "promote");
+        await(() -> members.stream().allMatch(member -> voters(member) == 3), "Ratis to know all three");
+        ClusterMember old = awaitLeader();
+        ClusterMember lagging = otherThan(old, learner);
+        lagging.cut();
+        proposeAll(old, "before the failover", 1);
+        awaitCommands(1, learner);
+        old.kill();
+        lagging.heal();
+        await(learner::leads, "the promoted member to lead");
+        proposeAll(learner, "after the failover", 1);
+        awaitCommands(2, lagging);
+    }
+
+    /** Ratis shuts down a member that starts an election without being a voter. */
+    @Test
+    void membership_aLearnerOutlivesTheLossOfALeaderThatDidNotAddIt() {
+        found(2);
+        ClusterMember learner = addLearner();
+        ClusterMember first = awaitLeader();
+        ClusterMember second = otherThan(first, learner);
+        Await.result(first.consensus().transferLeadership(second.id()));
+        await(second::leads, "the second voter to lead");
+        proposeAll(second, "of the second leader", 1);
+        awaitCommands(1, learner);
+        int before = first.voteRequests();
+        second.cut();
+        await(() -> first.voteRequests() >= before + 3, "several election timeouts");
+        second.heal();
+        proposeAll(awaitLeader(), "afterwards", 1);
+        awaitCommands(2, learner);
+    }
+
+    private ClusterMember addLearner() {
+        ClusterMember leader = awaitLeader();
+        ClusterMember learner = newMember(members.size() + 1);
+        change(leader, new MembershipChange.Add(learner.member(true)), "add a learner");
+        learner.start(new Bootstrap.Join(leader.machine().applied().membership()));
+        await(
+                () -> members.stream()
+                        .allMatch(member -> configuration(member)
+                                .filter(now -> now.knows(learner.id()))
+                                .isPresent()),
+                "Ratis to know the learner");
+        long index = leader.consensus().status().lastIndex();
+        await(() -> leader.consensus().status().commitIndex() >= index, "that configuration to commit");
+        return learner;
+    }
+
+    /** The clock is the follower's election timer, which a busy machine slows down as much as the leader's. */
+    @Test
+    void aLeaderThatLostItsMajorityCampaignsAfterAFewElectionTimeouts() {
+        settings = new RatisSettings(Duration.ofMillis(20), Duration.ofMillis(200), true, 50, 10);
+        found(2);
+        ClusterMember old = awaitLeader();
+        ClusterMember follower = otherThan(old);
+        old.cut();
+        int ownBefore = old.voteRequests();
+        int followersBefore = follower.voteRequests();
+        await(() -> old.voteRequests() > ownBefore, "the former leader to campaign");
+        assertThat(follower.voteRequests() - followersBefore)
+                .as("election timeouts of the follower meanwhile")
+                .isLessThan(20);
+    }
+
+    /** Ratis does not restart an appender that failed. A learner shows that, because it never forces an election. */
+    @Test
+    void replicationContinuesAfterAnExceptionInTheAppender() {
+        found(1);
+        ClusterMember learner = addLearner();
+        ClusterMember leader = awaitLeader();
+        leader.throwOnNextAppend();
+        proposeAll(leader, "command", 1);
+        awaitCommands(1, learner);
+    }
+
+    private static Optional<Configuration> configuration(ClusterMember member) {
+        return ((RatisConsensus) member.consensus()).configuration();
+    }
+
     private static int voters(ClusterMember member) {
-        return ((RatisConsensus) member.consensus()).voters();
+        return configuration(member).map(now -> now.voters().size()).orElse(0);
     }
 
     @Test

@@ -1,0 +1,130 @@
+package io.kvorum.ratis;
+
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Syncs the log directory before other members rely on a change in it. Ratis syncs the content of its files, but never the directory: a
+ * power loss could undo the rename that stores a term or a vote, or lose a new segment. A failed sync halts the member. Thread-safe.
+ */
+final class DirectorySync implements AutoCloseable {
+    /** Makes the entries of a directory durable. */
+    interface Disk {
+        void sync(Path directory) throws IOException;
+    }
+
+    /** @param pin keeps the file's key from being reused by a new segment of the same name */
+    private record Segment(Path file, @Nullable Object key, FileChannel pin) {}
+
+    private final LogDirectory directory;
+    private final Disk disk;
+    private final NodeRuntime runtime;
+    private volatile long syncedTerm = -1;
+    // Guarded by this
+    private Optional<Segment> syncedSegment = Optional.empty();
+    private boolean parentsSynced;
+    private boolean failed;
+
+    DirectorySync(LogDirectory directory, Disk disk, NodeRuntime runtime) {
+        this.directory = directory;
+        this.disk = disk;
+        this.runtime = runtime;
+    }
+
+    /** Ratis has stored a vote, for this member or for another. */
+    void afterVote() {
+        sync();
+    }
+
+    /** Ratis has stored this term or a later one. Syncs once for each term. */
+    void afterTerm(long term) {
+        if (term > syncedTerm) {
+            synchronized (this) {
+                sync();
+                syncedTerm = Math.max(syncedTerm, term);
+            }
+        }
+    }
+
+    /** Ratis is about to sync entries. Syncs the directory only if they are in a new segment. On the thread that writes the log. */
+    synchronized void beforeLogSync() {
+        try {
+            if (syncedSegment.isPresent() && isInPlace(syncedSegment.get())) {
+                return;
+            }
+            close();
+            sync();
+            Optional<Path> open = directory.openSegment();
+            if (open.isPresent()) {
+                syncedSegment = Optional.of(new Segment(
+                        open.get(), key(open.get()), FileChannel.open(open.get(), StandardOpenOption.READ)));
+            }
+        } catch (IOException | UncheckedIOException failure) {
+            throw halt(failure);
+        }
+    }
+
+    private static boolean isInPlace(Segment segment) throws IOException {
+        try {
+            return Objects.equals(key(segment.file()), segment.key());
+        } catch (NoSuchFileException rolledOver) {
+            return false;
+        }
+    }
+
+    private static @Nullable Object key(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    }
+
+    private synchronized void sync() {
+        if (failed) {
+            throw new ComponentException("an earlier sync of " + directory.current() + " failed");
+        }
+        try {
+            disk.sync(directory.current());
+            if (!parentsSynced) {
+                disk.sync(directory.group());
+                disk.sync(directory.root());
+                parentsSynced = true;
+            }
+        } catch (ClosedByInterruptException interrupted) {
+            // Ratis interrupts its threads when an election is over; the disk has not failed
+            throw new ComponentException("interrupted while syncing " + directory.current(), interrupted);
+        } catch (IOException failure) {
+            throw halt(failure);
+        }
+    }
+
+    private ComponentException halt(Exception failure) {
+        failed = true;
+        String message = "cannot sync the Ratis log directory " + directory.current()
+                + ". Check the disk, then restart the member";
+        runtime.halt(message, failure);
+        return new ComponentException(message, failure);
+    }
+
+    @Override
+    public synchronized void close() {
+        Optional<Segment> last = syncedSegment;
+        syncedSegment = Optional.empty();
+        if (last.isPresent()) {
+            try {
+                last.get().pin().close();
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+    }
+}

@@ -33,7 +33,7 @@ public final class Main {
         Invocation invocation = new Invocation(
                 arguments[0],
                 RawArguments.of(arguments),
-                System.getenv(),
+                CallerEnvironment.read(),
                 Path.of(""),
                 new FileInputStream(FileDescriptor.in),
                 out,
@@ -51,7 +51,7 @@ public final class Main {
             if (invocation.arguments().contains("--debug")) {
                 throw fault;
             }
-            invocation.error().line("Error: " + fault + "; this is a fault of the program, and --debug shows where");
+            invocation.error().line("Error: " + fault + "; this is a bug, rerun with --debug for a stack trace");
             return Failure.ERROR;
         }
     }

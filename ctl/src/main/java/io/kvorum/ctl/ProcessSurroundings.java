@@ -2,9 +2,11 @@ package io.kvorum.ctl;
 
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Surroundings;
+import io.kvorum.ctl.session.Passwords;
 import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** A process of its own. The launcher chooses the console that is null where there is no terminal. */
@@ -12,20 +14,32 @@ import org.jspecify.annotations.Nullable;
 final class ProcessSurroundings implements Surroundings {
     private volatile @Nullable Interruption interruption;
 
+    /** The terminal settings to restore while echo is off. */
+    private volatile @Nullable String terminalSettings;
+
+    private boolean hasShutdownHook;
+
     @Override
     public void onInterrupt(Interruption does) {
-        if (interruption == null) {
-            Runtime.getRuntime().addShutdownHook(new Thread("interrupted") {
-                @Override
-                public void run() {
-                    Interruption last = interruption;
-                    if (last != null) {
-                        Runtime.getRuntime().halt(last.run());
-                    }
-                }
-            });
-        }
+        addShutdownHook();
         interruption = does;
+    }
+
+    private synchronized void addShutdownHook() {
+        if (hasShutdownHook) {
+            return;
+        }
+        hasShutdownHook = true;
+        Runtime.getRuntime().addShutdownHook(new Thread("interrupted") {
+            @Override
+            public void run() {
+                restoreTerminal();
+                Interruption last = interruption;
+                if (last != null) {
+                    Runtime.getRuntime().halt(last.run());
+                }
+            }
+        });
     }
 
     @Override
@@ -36,18 +50,10 @@ final class ProcessSurroundings implements Surroundings {
     /** Only the system knows: shells keep it to themselves. */
     @Override
     public int columns() {
-        if (!hasTerminal()) {
-            return 0;
-        }
+        String size = hasTerminal() ? Stty.run("size") : null;
         try {
-            Process size = new ProcessBuilder("stty", "size")
-                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            String[] words = new String(size.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
-                    .strip()
-                    .split(" ");
-            return words.length == 2 ? Integer.parseInt(words[1]) : 0;
-        } catch (IOException | NumberFormatException unknown) {
+            return size == null ? 0 : Integer.parseInt(size.substring(size.indexOf(' ') + 1));
+        } catch (NumberFormatException unknown) {
             return 0;
         }
     }
@@ -55,8 +61,41 @@ final class ProcessSurroundings implements Surroundings {
     @Override
     public @Nullable String askPassword(String prompt) {
         Console console = System.console();
-        char[] typed = console == null ? null : console.readPassword("%s", prompt);
-        return typed == null ? null : new String(typed);
+        if (console == null) {
+            return askWithoutConsole(prompt);
+        }
+        char[] typed = console.readPassword("%s", prompt);
+        return typed == null ? "" : new String(typed);
+    }
+
+    /** Java has no console if standard output is redirected, even though the password is typed on a terminal. */
+    private @Nullable String askWithoutConsole(String prompt) {
+        terminalSettings = Stty.run("-g");
+        if (terminalSettings == null) {
+            return null;
+        }
+        addShutdownHook();
+        try {
+            if (Stty.run("-echo") == null) {
+                throw Failure.badArguments("failed to ask password: cannot turn off the terminal's echo");
+            }
+            System.err.print(prompt);
+            System.err.flush();
+            // Unbuffered, because the command may read the rest of the input.
+            String typed = Passwords.readLine(new FileInputStream(FileDescriptor.in));
+            System.err.println();
+            return typed;
+        } finally {
+            restoreTerminal();
+        }
+    }
+
+    private synchronized void restoreTerminal() {
+        String settings = terminalSettings;
+        if (settings != null) {
+            Stty.run(settings);
+            terminalSettings = null;
+        }
     }
 
     @Override

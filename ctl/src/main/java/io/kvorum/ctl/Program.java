@@ -2,6 +2,7 @@ package io.kvorum.ctl;
 
 import io.kvorum.ctl.cli.Command;
 import io.kvorum.ctl.cli.Dispatch;
+import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.cli.Output;
 import io.kvorum.ctl.command.Catalogue;
@@ -32,9 +33,18 @@ public final class Program {
             int status = isOld ? V2.run(invocation) : perform(invocation, commands);
             invocation.out().flush();
             return status;
-        } catch (Output.Closed noReader) {
-            return BROKEN_PIPE;
+        } catch (Output.Closed closed) {
+            return closed.isBrokenPipe() ? BROKEN_PIPE : report(closed, invocation);
         }
+    }
+
+    private static int report(Output.Closed closed, Invocation invocation) {
+        try {
+            invocation.error().line("Error: cannot write to standard output: " + closed.getMessage());
+        } catch (Output.Closed alsoClosed) {
+            // Standard error has failed, so only the exit status is left.
+        }
+        return Failure.ERROR;
     }
 
     private static int perform(Invocation invocation, @Nullable Command commands) {

@@ -74,6 +74,7 @@ public final class Rehearsal {
             serving.setDaemon(true);
             serving.start();
             Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", "127.0.0.1:" + port.getLocalPort());
+            CallerEnvironment.read();
             for (String command : COMMANDS) {
                 Output out = Output.standard(OutputStream.nullOutputStream());
                 Program.run(new Invocation(

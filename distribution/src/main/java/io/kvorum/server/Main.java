@@ -93,6 +93,10 @@ public final class Main {
                 return serve(start.configuration(), SystemdNotice.of(environment));
             }
             print(request);
+            if (System.out.checkError()) {
+                System.err.println("cannot write to standard output");
+                return 1;
+            }
             return 0;
         } catch (ConfigurationException wrong) {
             return report(wrong);

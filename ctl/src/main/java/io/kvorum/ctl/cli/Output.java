@@ -4,6 +4,9 @@ import com.google.protobuf.ByteString;
 import io.kvorum.ctl.text.Text;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +92,7 @@ public final class Output {
     /**
      * Gives what was written to the stream.
      *
-     * @throws Closed if nobody reads it any more
+     * @throws Closed if the write fails
      */
     public synchronized void flush() {
         int length = size;
@@ -103,17 +106,34 @@ public final class Output {
         try {
             stream.write(bytes, 0, length);
             stream.flush();
-        } catch (IOException noReader) {
-            throw new Closed(noReader);
+        } catch (IOException failure) {
+            throw new Closed(failure);
         }
     }
 
-    /** The reader of the output has gone, as {@code head} goes after ten lines. The command ends without a word. */
+    /** A write has failed, which ends the command. */
     public static final class Closed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         Closed(IOException cause) {
-            super(cause);
+            super(cause.getMessage(), cause);
+        }
+
+        /**
+         * Whether the reader has exited, as {@code head} does after ten lines. Java reports the cause only as a translated message, so
+         * this compares it with the message of a pipe that is known to be broken.
+         */
+        public boolean isBrokenPipe() {
+            try {
+                Pipe pipe = Pipe.open();
+                pipe.source().close();
+                try (Pipe.SinkChannel sink = pipe.sink()) {
+                    sink.write(ByteBuffer.allocate(1));
+                }
+                return false;
+            } catch (IOException broken) {
+                return Objects.equals(broken.getMessage(), getMessage());
+            }
         }
     }
 }

@@ -17,7 +17,7 @@ public interface Surroundings {
     /** How wide the window is; 0 if output goes elsewhere. */
     int columns();
 
-    /** Asks for a password without showing it; null if there is no terminal. */
+    /** Asks for a password without echoing it; null if standard input is not a terminal. */
     @Nullable
     String askPassword(String prompt);
 

@@ -11,21 +11,22 @@ import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.output.TxnView;
 import io.kvorum.ctl.session.Session;
 
-/** Carries out requests all at once, if comparisons hold (T110–T127). */
+/** Runs a transaction that is read from standard input (T110–T127). */
 public final class Txn implements Action {
     public static Command command() {
-        return new Command("txn", "[options]", "Carries out several requests at once, or others")
+        return new Command(
+                        "txn", "[options]", "Runs a transaction: comparisons, then the success or the failure requests")
                 .describe(
-                        "Reads comparisons, then the requests to carry out if all of them hold, then those to carry out"
-                                + " otherwise.\nA blank line ends each of the three parts.\n\n"
+                        "Reads three sections from standard input: the comparisons, the requests to run if all comparisons are true,"
+                                + "\nand the requests to run otherwise. End each section with a blank line, including the last.\n\n"
                                 + "  etcdctl txn <<'END'\n"
                                 + "  value(\"door\") = \"open\"\n\n"
                                 + "  put door closed\n\n"
                                 + "  get door\n\n"
                                 + "  END\n\n"
-                                + "Comparisons are of value, version, create, mod or lease, by = != > or <. Requests are get, put and"
+                                + "A comparison tests value, version, create, mod or lease with =, !=, > or <. A request is get, put or"
                                 + " del.")
-                .with(Flag.bool("interactive", "say what is to be typed").letter('i'))
+                .with(Flag.bool("interactive", "prompt for each section").letter('i'))
                 .runs(new Txn());
     }
 
@@ -40,9 +41,9 @@ public final class Txn implements Action {
             ask(line, invocation, "compares:");
             request.addAllCompare(lines.comparisons());
             ask(line, invocation, "success requests (get, put, del):");
-            request.addAllSuccess(lines.requests());
+            request.addAllSuccess(lines.requests("success requests"));
             ask(line, invocation, "failure requests (get, put, del):");
-            request.addAllFailure(lines.requests());
+            request.addAllFailure(lines.requests("failure requests"));
             session.print(
                     new TxnView(session.askPatiently("etcdserverpb.KV/Txn", request.build(), TxnResponse.parser())));
         }

@@ -24,24 +24,28 @@ final class TxnLines {
 
     List<Compare> comparisons() {
         List<Compare> comparisons = new ArrayList<>();
-        for (String line = next(); !line.isEmpty(); line = next()) {
+        for (String line = next("comparisons"); !line.isEmpty(); line = next("comparisons")) {
             comparisons.add(Comparison.parse(line, invocation.isExact()));
         }
         return comparisons;
     }
 
-    List<RequestOp> requests() {
+    /** Reads the section with this name, which is used in error messages. */
+    List<RequestOp> requests(String section) {
         List<RequestOp> requests = new ArrayList<>();
-        for (String line = next(); !line.isEmpty(); line = next()) {
+        for (String line = next(section); !line.isEmpty(); line = next(section)) {
             requests.add(request(line));
         }
         return requests;
     }
 
-    private String next() {
+    private String next(String section) {
         String line = lines.next();
         if (line == null) {
-            throw new Failure(Failure.INVALID_INPUT, "EOF");
+            // Input that was cut off must not run as a shorter transaction.
+            String explanation = ": the input ended in the " + section + ", and nothing was sent. End each of the three"
+                    + " sections (comparisons, success requests, failure requests) with a blank line, even if it is empty";
+            throw new Failure(Failure.INVALID_INPUT, invocation.isExact() ? "EOF" : "EOF" + explanation);
         }
         return line.strip();
     }

@@ -180,7 +180,6 @@ public final class EndpointViews {
                     .unsigned("Leader", answer.getLeader())
                     .line("IsLearner", Boolean.toString(answer.getIsLearner()))
                     .unsigned("RaftIndex", answer.getRaftIndex())
-                    .unsigned("RaftTerm", answer.getRaftTerm())
                     .unsigned("RaftAppliedIndex", answer.getRaftAppliedIndex())
                     .line("Errors", "[" + String.join(" ", answer.getErrorsList()) + "]")
                     .quoted("Endpoint", server.endpoint)

@@ -5,6 +5,7 @@ import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.text.Text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 
 /** Asks for passwords (T277–T280). */
 public final class Passwords {
@@ -18,7 +19,7 @@ public final class Passwords {
             return typed;
         }
         invocation.out().line(prompt).flush();
-        return line(invocation);
+        return readLine(invocation.in());
     }
 
     /** Asks for a new one, twice. */
@@ -35,17 +36,18 @@ public final class Passwords {
 
     /** The first word that is piped in. */
     public static String piped(Invocation invocation) {
-        String[] words = line(invocation).strip().split("\\s+", 2);
+        String[] words = readLine(invocation.in()).strip().split("\\s+", 2);
         return words[0];
     }
 
-    private static String line(Invocation invocation) {
+    /** Reads one line and no byte beyond it. */
+    public static String readLine(InputStream in) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
-            int next = invocation.in().read();
+            int next = in.read();
             while (next >= 0 && next != '\n') {
                 line.write(next);
-                next = invocation.in().read();
+                next = in.read();
             }
         } catch (IOException unreadable) {
             throw Failure.badArguments("failed to ask password: " + unreadable.getMessage());

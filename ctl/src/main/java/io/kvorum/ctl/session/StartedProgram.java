@@ -2,42 +2,44 @@ package io.kvorum.ctl.session;
 
 import io.kvorum.ctl.cli.Invocation;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * How a program ended that a command has started.
+ * The result of a program that a command has run (T184). Java reports a program that signal n has killed as exit status 128 + n, like
+ * a shell, and cannot tell it from one that exited with that status.
  *
  * @param status its exit status; 1 if it could not be started
  * @param problem empty if it succeeded
  */
 public record StartedProgram(int status, String problem) {
-    /** Runs it with these variables beside those of the command, and waits for its end. */
+    /** Runs the program with the caller's environment and these additional variables, and waits until it exits. */
     public static StartedProgram run(List<String> program, Map<String, String> variables, Invocation invocation) {
-        ProcessBuilder builder = new ProcessBuilder(program).directory(directory(invocation));
-        builder.environment().clear();
-        builder.environment().putAll(invocation.environment());
-        builder.environment().putAll(variables);
         invocation.out().flush();
         try {
-            int status = invocation.process().run(builder);
-            return new StartedProgram(status, status == 0 ? "" : ended(status));
-        } catch (IOException missing) {
-            String name = io.kvorum.ctl.text.Quoted.quote(program.get(0));
-            return new StartedProgram(1, "exec: " + name + ": executable file not found in $PATH");
+            int status = invocation.process().run(builder(program, variables, invocation));
+            return new StartedProgram(status, status == 0 ? "" : "exit status " + status);
+        } catch (IOException failure) {
+            return new StartedProgram(1, ExecErrors.describe(program.get(0), failure, invocation));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new StartedProgram(1, "interrupted");
         }
     }
 
-    private static java.io.@org.jspecify.annotations.Nullable File directory(Invocation invocation) {
-        return invocation.directory().toString().isEmpty()
-                ? null
-                : invocation.directory().toFile();
-    }
-
-    private static String ended(int status) {
-        return status > 128 ? "signal: " + (status - 128) : "exit status " + status;
+    /** Prepares a program with the caller's directory and environment, and these additional variables. */
+    public static ProcessBuilder builder(List<String> program, Map<String, String> variables, Invocation invocation) {
+        ProcessBuilder builder = new ProcessBuilder(program);
+        if (!invocation.directory().toString().isEmpty()) {
+            builder.directory(invocation.directory().toFile());
+        }
+        Map<String, String> wanted = new HashMap<>(invocation.environment());
+        wanted.putAll(variables);
+        // An inherited variable keeps its bytes, even invalid UTF-8, only if it is not set again.
+        Map<String, String> environment = builder.environment();
+        environment.entrySet().removeIf(inherited -> !wanted.remove(inherited.getKey(), inherited.getValue()));
+        environment.putAll(wanted);
+        return builder;
     }
 }

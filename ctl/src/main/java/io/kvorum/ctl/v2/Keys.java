@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.ctl.session.StartedProgram;
 import io.kvorum.ctl.text.Text;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -241,15 +242,14 @@ final class Keys {
         while (true) {
             Event event = next(path(words.get(0)), after);
             after = event.number("modifiedIndex");
-            ProcessBuilder program = new ProcessBuilder(words.subList(1, words.size()));
-            program.environment().clear();
-            program.environment().putAll(invocation.environment());
-            program.environment()
-                    .putAll(Map.of(
+            ProcessBuilder program = StartedProgram.builder(
+                    words.subList(1, words.size()),
+                    Map.of(
                             "ETCD_WATCH_ACTION", event.action(),
                             "ETCD_WATCH_MODIFIED_INDEX", Long.toString(after),
                             "ETCD_WATCH_KEY", Http.text(event.node(), "key"),
-                            "ETCD_WATCH_VALUE", Http.text(event.node(), "value")));
+                            "ETCD_WATCH_VALUE", Http.text(event.node(), "value")),
+                    invocation);
             try {
                 invocation.out().flush();
                 invocation.process().run(program);

@@ -28,7 +28,7 @@ final class CtlClusterIT {
     private static final String HOST = "127.0.0.1:";
 
     // Lines of the recordings between which something happens to members
-    private static final int NO_QUORUM = 519;
+    private static final int NO_QUORUM = 515;
     private static final int TOO_EARLY = 102;
     private static final int FIRST_ADD = 110;
     private static final int FOURTH_STARTED = 217;

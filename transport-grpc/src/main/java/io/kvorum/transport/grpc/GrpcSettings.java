@@ -35,19 +35,19 @@ public record GrpcSettings(
     public static final ConfigKey<Duration> KEEPALIVE_MIN_TIME = ConfigKey.duration(
                     "grpc-keepalive-min-time",
                     Duration.ofSeconds(5),
-                    "Shortest time between two pings of a client; clients that ping more often are disconnected; 0 for any.")
+                    "Minimum interval between a client's keepalive pings; clients that ping more often are disconnected; 0 disables the check.")
             .withPlainName();
 
     public static final ConfigKey<Duration> KEEPALIVE_INTERVAL = ConfigKey.duration(
                     "grpc-keepalive-interval",
                     Duration.ofHours(2),
-                    "Idle time after which the server pings a client; 0 switches the pings off.")
+                    "Idle time after which the server sends a keepalive ping to a client; 0 disables the pings.")
             .withPlainName();
 
     public static final ConfigKey<Duration> KEEPALIVE_TIMEOUT = ConfigKey.duration(
                     "grpc-keepalive-timeout",
                     Duration.ofSeconds(20),
-                    "How long the server waits for the answer to its ping before it closes the connection; 0 switches the pings off.")
+                    "Timeout for the response to a keepalive ping, after which the connection is closed; 0 disables the pings.")
             .withPlainName();
 
     public static final ConfigKey<Long> MAX_CONCURRENT_STREAMS = ConfigKey.number(
@@ -55,15 +55,19 @@ public record GrpcSettings(
                     STREAMS_UNLIMITED,
                     0,
                     STREAMS_UNLIMITED,
-                    "Most calls that one client connection may have under way; 0 for any number.")
+                    "Maximum number of concurrent streams on one client connection; 0 means unlimited.")
             .withPlainName();
 
     public static final ConfigKey<Boolean> REFLECTION = ConfigKey.bool(
-                    "grpc-reflection", false, "Whether clients may ask which services and messages there are.")
+                    "grpc-reflection",
+                    false,
+                    "Enables gRPC server reflection, which lets clients list the services and their messages.")
             .withPlainName();
 
     static final ConfigKey<MetricsDetail> METRICS = ConfigKey.choice(
-                    "metrics", MetricsDetail.BASIC, "Whether to measure the latency of each call too (extensive).")
+                    "metrics",
+                    MetricsDetail.BASIC,
+                    "Level of detail of the metrics; extensive adds gRPC latency histograms.")
             .withPlainName();
 
     public static final List<ConfigKey<?>> KEYS = List.of(

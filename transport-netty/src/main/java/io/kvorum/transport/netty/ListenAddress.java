@@ -29,18 +29,18 @@ record ListenAddress(String url, SocketAddress address) {
         return switch (scheme) {
             case "http", "https" -> new ListenAddress(url, inet(url, uri));
             case "unix", "unixs" -> new ListenAddress(url, file(url, scheme));
-            default -> throw unusable(url, "a listen URL looks like http://127.0.0.1:2379");
+            default -> throw unusable(url, "expected a URL such as http://127.0.0.1:2379");
         };
     }
 
     private static InetSocketAddress inet(String url, URI uri) {
         if (uri.getHost() == null || uri.getPort() < 0 || uri.getPort() > 65_535) {
-            throw unusable(url, "a listen URL looks like http://127.0.0.1:2379");
+            throw unusable(url, "expected a URL such as http://127.0.0.1:2379");
         }
         try {
             return new InetSocketAddress(InetAddress.getByName(uri.getHost()), uri.getPort());
         } catch (UnknownHostException cause) {
-            throw new ComponentException("cannot listen on " + url + ": the host name has no address", cause);
+            throw new ComponentException("cannot listen on " + url + ": cannot resolve the host name", cause);
         }
     }
 
@@ -48,7 +48,7 @@ record ListenAddress(String url, SocketAddress address) {
     private static UnixDomainSocketAddress file(String url, String scheme) {
         String path = url.substring(scheme.length() + 1).replaceFirst("^//", "");
         if (path.isEmpty()) {
-            throw unusable(url, "a socket in the file system looks like unix:///run/kvorum.sock");
+            throw unusable(url, "expected a Unix socket URL such as unix:///run/kvorum.sock");
         }
         try {
             return UnixDomainSocketAddress.of(path);
@@ -65,7 +65,7 @@ record ListenAddress(String url, SocketAddress address) {
         try {
             return new URI(url);
         } catch (URISyntaxException cause) {
-            throw new ComponentException("cannot listen on " + url + ": this is no URL", cause);
+            throw new ComponentException("cannot listen on " + url + ": not a valid URL", cause);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** What the listener counts. */
 final class ListenerMetrics {
     private static final String DROPPED = "kvorum_client_connections_dropped_total";
-    private static final String DROPPED_HELP = "Client connections closed before they spoke a known protocol.";
+    private static final String DROPPED_HELP = "Client connections closed before their protocol was recognized.";
 
     final AtomicInteger connections = new AtomicInteger();
     final Metrics.Counter unknown;
@@ -20,6 +20,7 @@ final class ListenerMetrics {
         crowded = metrics.counter(DROPPED, DROPPED_HELP, "reason", "crowded");
         accepted = metrics.counter("kvorum_client_connections_accepted_total", "Client connections accepted.");
         metrics.gauge("kvorum_client_connections", "Open client connections.", connections::get);
-        metrics.gauge("kvorum_client_connections_limit", "Most open client connections.", () -> connectionsMax);
+        metrics.gauge(
+                "kvorum_client_connections_limit", "Maximum number of open client connections.", () -> connectionsMax);
     }
 }

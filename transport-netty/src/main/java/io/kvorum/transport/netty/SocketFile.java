@@ -26,7 +26,8 @@ final class SocketFile {
                 return;
             }
             if (!Files.readAttributes(file, BasicFileAttributes.class).isOther()) {
-                throw new ComponentException("cannot listen on " + url + ": there is a file of this name");
+                throw new ComponentException("cannot listen on " + url
+                        + ": a file that is not a socket exists at this path; remove it or choose another path");
             }
             if (isServed(address)) {
                 throw new ComponentException("cannot listen on " + url + ": the address is in use");

@@ -28,7 +28,7 @@ final class StalledClients {
         this.connections = connections;
         this.closed = metrics.counter(
                 "kvorum_client_connections_stalled_total",
-                "Client connections closed because they kept memory that others wanted, and hardly moved.");
+                "Stalled client connections closed to free memory for other clients.");
     }
 
     /** To be called once per {@link #INTERVAL}. */

@@ -367,7 +367,8 @@ class TlsClientListenerTest {
         assertThat(plain).doesNotExist();
         Files.writeString(plain, "a file");
         assertThatThrownBy(() -> listener(Endpoint.plain("unix://" + plain)))
-                .hasMessage("cannot listen on unix://" + plain + ": there is a file of this name");
+                .hasMessage("cannot listen on unix://" + plain
+                        + ": a file that is not a socket exists at this path; remove it or choose another path");
     }
 
     private static int firstAnswer(Path socket, byte[] first) throws IOException {

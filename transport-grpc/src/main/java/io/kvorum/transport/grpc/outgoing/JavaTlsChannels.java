@@ -52,7 +52,7 @@ public final class JavaTlsChannels extends ManagedChannelProvider {
             return NewChannelBuilderResult.channelBuilder(
                     NettyChannelBuilder.forTarget(target, NettySslContextChannelCredentials.create(context.build())));
         } catch (SSLException unusable) {
-            return NewChannelBuilderResult.error("TLS cannot work with these certificates: " + unusable.getMessage());
+            return NewChannelBuilderResult.error("cannot set up TLS with these certificates: " + unusable.getMessage());
         }
     }
 

@@ -16,7 +16,7 @@ final class ChannelTable {
     GrpcPeerChannel open(String name, Function<Bytes, GrpcPeerChannel> made) {
         Bytes key = Bytes.utf8(name);
         if (key.isEmpty() || key.length() > NAME_BYTES_MAX) {
-            throw new IllegalArgumentException("a channel's name has 1 to 255 bytes: " + name);
+            throw new IllegalArgumentException("a channel name must be 1 to 255 bytes long: " + name);
         }
         return channels.computeIfAbsent(key, made);
     }

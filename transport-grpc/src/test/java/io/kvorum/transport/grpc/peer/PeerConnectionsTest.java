@@ -180,10 +180,11 @@ class PeerConnectionsTest {
     void urlsThatCannotBeListenedAtAreNamed() {
         assertThatThrownBy(() -> TestMember.started(1, "https://127.0.0.1:2380"))
                 .isInstanceOf(ComponentException.class)
-                .hasMessage("peer URL https://127.0.0.1:2380 asks for TLS, but this member has no certificate");
+                .hasMessage("peer URL https://127.0.0.1:2380 requires TLS, but this member has no certificate;"
+                        + " set --peer-cert-file and --peer-key-file, or --peer-auto-tls");
         assertThatThrownBy(() -> TestMember.started(1, "http://127.0.0.1"))
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("does not look like http://10.0.0.1:2380");
+                .hasMessageContaining("must have a host and a port, as in http://10.0.0.1:2380");
         try (TestMember one = TestMember.started(1, urlOne)) {
             assertThat(one.refusals).isEmpty();
             assertThatThrownBy(() -> TestMember.started(2, urlOne))

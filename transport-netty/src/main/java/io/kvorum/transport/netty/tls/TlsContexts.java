@@ -84,7 +84,9 @@ public final class TlsContexts {
                 if (context == null) {
                     throw unusable;
                 }
-                LOG.warn("new connections go on with the old certificates: {}", unusable.getMessage());
+                LOG.warn(
+                        "cannot reload the TLS certificates; new connections keep using the old ones: {}",
+                        unusable.getMessage());
             }
             known = credentials;
         }
@@ -141,7 +143,8 @@ public final class TlsContexts {
             }
             return made;
         } catch (SSLException unusable) {
-            throw new ComponentException("TLS cannot work with these certificates: " + unusable.getMessage(), unusable);
+            throw new ComponentException(
+                    "cannot set up TLS with these certificates: " + unusable.getMessage(), unusable);
         }
     }
 

@@ -90,7 +90,7 @@ final class TlsEntrance extends ChannelDuplexHandler {
             timeout.cancel(false);
             ctx.pipeline().remove(this);
         } else {
-            reject(new NotSslRecordException("plain text where TLS is spoken"));
+            reject(new NotSslRecordException("received plain text on a TLS port"));
         }
     }
 

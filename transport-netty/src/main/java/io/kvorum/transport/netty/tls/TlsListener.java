@@ -72,12 +72,12 @@ public final class TlsListener {
         contexts.current();
         metrics.gauge(
                 "kvorum_tls_certificate_expiry_seconds",
-                "When the certificate of this port expires, in seconds since 1970.",
+                "Expiry time of this port's certificate, in seconds since the Unix epoch.",
                 contexts::expirySeconds,
                 "side",
                 side);
         this.failures = metrics.counter(
-                "kvorum_tls_handshakes_failed_total", "Connections that ended in their TLS handshake.", "side", side);
+                "kvorum_tls_handshakes_failed_total", "Connections whose TLS handshake failed.", "side", side);
     }
 
     /**

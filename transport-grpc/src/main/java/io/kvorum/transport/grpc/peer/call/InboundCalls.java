@@ -34,8 +34,8 @@ public final class InboundCalls {
     private ServerCall.Listener<Bytes> enter(GuardedCall call, Door.Visitor visitor) {
         PeerReceiver receiver = receivers.apply(Bytes.utf8(visitor.channel()));
         if (receiver == null) {
-            return call.turnAway(
-                    new Refusal(RefusalReason.BY_RECEIVER, "nobody answers on channel " + visitor.channel()));
+            return call.turnAway(new Refusal(
+                    RefusalReason.BY_RECEIVER, "no request handler is registered for channel " + visitor.channel()));
         }
         call.request(2);
         return new InboundCall(call, receiver, visitor.id());
@@ -62,7 +62,7 @@ public final class InboundCalls {
         @Override
         public void onHalfClose() {
             if (request == null) {
-                call.refuse(new Refusal(RefusalReason.BY_RECEIVER, "a call without a request"));
+                call.refuse(new Refusal(RefusalReason.BY_RECEIVER, "the call has no request message"));
                 return;
             }
             try {

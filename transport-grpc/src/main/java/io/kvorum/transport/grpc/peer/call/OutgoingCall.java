@@ -70,7 +70,7 @@ final class OutgoingCall extends ClientCall.Listener<Bytes> {
             }
             fail(Outcome.REFUSED, refusal.get().sentence());
         } else if (sent) {
-            fail(Outcome.UNKNOWN, "no answer from " + target + ": " + Refusal.describe(status));
+            fail(Outcome.UNKNOWN, "no response from " + target + ": " + Refusal.describe(status));
         } else {
             fail(Outcome.UNREACHABLE, target + " cannot be reached: " + Refusal.describe(status));
         }

@@ -37,7 +37,7 @@ public final class OutgoingCalls {
 
     public CompletionStage<Bytes> call(String channel, PeerTarget to, Bytes request, Duration timeout) {
         if (closed) {
-            return unreachable("this member's transport is closed");
+            return unreachable("this member's peer transport is closed");
         }
         if (to instanceof PeerTarget.Known known) {
             return callMember(channel, known.id(), request, timeout);
@@ -48,16 +48,16 @@ public final class OutgoingCalls {
     private CompletionStage<Bytes> callMember(String channel, MemberId to, Bytes request, Duration timeout) {
         RemotePeer peer = roster.find(to);
         if (peer == null) {
-            return unreachable("there is no other member " + to);
+            return unreachable("unknown peer " + to);
         }
         ManagedChannel connection = peer.connectionForCalls();
         if (connection == null) {
-            return unreachable("there is no connection to member " + to);
+            return unreachable("not connected to member " + to);
         }
         AtomicInteger underWay = peer.callsUnderWay();
         if (underWay.incrementAndGet() > UNDER_WAY_MAX) {
             underWay.decrementAndGet();
-            return unreachable("too many calls to member " + to);
+            return unreachable("too many concurrent calls to member " + to);
         }
         CompletableFuture<Bytes> answer =
                 start(connection, channel, Optional.of(to), peer.isListedAt(connection), request, timeout);

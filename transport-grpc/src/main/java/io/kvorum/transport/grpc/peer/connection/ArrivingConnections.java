@@ -33,7 +33,8 @@ final class ArrivingConnections extends ChannelInboundHandlerAdapter {
     /** @param entrance decrypts what comes, where that is needed */
     ArrivingConnections(Metrics metrics, StrayLog strays, Function<Channel, Optional<ChannelHandler>> entrance) {
         this.refused = metrics.counter(
-                "kvorum_peer_connections_refused_total", "Connections closed because there were too many.");
+                "kvorum_peer_connections_refused_total",
+                "Peer connections closed because the connection limit was reached.");
         this.strays = strays;
         this.entrance = entrance;
     }

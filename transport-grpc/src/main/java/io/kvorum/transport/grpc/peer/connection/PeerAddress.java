@@ -25,14 +25,16 @@ public record PeerAddress(String url, boolean secure, String host, int port) {
         try {
             uri = new URI(url);
         } catch (URISyntaxException cause) {
-            throw new ComponentException("peer URL " + url + " is no URL", cause);
+            throw new ComponentException(
+                    "peer URL " + url + " is not a valid URL; expected a URL such as http://10.0.0.1:2380", cause);
         }
         boolean secure = "https".equals(uri.getScheme());
         if (!secure && !"http".equals(uri.getScheme())) {
-            throw new ComponentException("peer URL " + url + " does not begin with http:// or https://");
+            throw new ComponentException("peer URL " + url + " must begin with http:// or https://");
         }
         if (uri.getHost() == null || uri.getPort() < 0 || uri.getPort() > 65_535) {
-            throw new ComponentException("peer URL " + url + " does not look like http://10.0.0.1:2380");
+            throw new ComponentException(
+                    "peer URL " + url + " must have a host and a port, as in http://10.0.0.1:2380");
         }
         return new PeerAddress(url, secure, uri.getHost(), uri.getPort());
     }
@@ -46,7 +48,7 @@ public record PeerAddress(String url, boolean secure, String host, int port) {
         try {
             return new InetSocketAddress(InetAddress.getByName(host), port);
         } catch (UnknownHostException cause) {
-            throw new ComponentException("peer URL " + url + ": the host name has no address", cause);
+            throw new ComponentException("peer URL " + url + ": cannot resolve the host name", cause);
         }
     }
 }

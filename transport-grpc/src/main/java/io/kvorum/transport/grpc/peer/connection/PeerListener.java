@@ -48,7 +48,7 @@ public final class PeerListener {
      */
     public void start(ServerServiceDefinition service) {
         if (addresses.isEmpty()) {
-            throw new ComponentException("there is no URL to listen at for other members");
+            throw new ComponentException("no peer URL to listen on; set --listen-peer-urls");
         }
         List<Bound> bound = addresses.stream()
                 .map(address -> new Bound(address.resolve(), address.secure()))

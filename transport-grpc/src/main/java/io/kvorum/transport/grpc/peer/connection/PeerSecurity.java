@@ -67,7 +67,8 @@ public final class PeerSecurity implements AutoCloseable {
     private static PeerAddress require(PeerAddress address, boolean tls) {
         if (address.secure() && !tls) {
             throw new ComponentException(
-                    "peer URL " + address.url() + " asks for TLS, but this member has no certificate");
+                    "peer URL " + address.url()
+                            + " requires TLS, but this member has no certificate; set --peer-cert-file and --peer-key-file, or --peer-auto-tls");
         }
         return address;
     }
@@ -100,7 +101,8 @@ public final class PeerSecurity implements AutoCloseable {
         }
         Optional<String> reason = contexts.reason(failure);
         reason.filter(sentence -> connectingFailures.isNew(address.url() + " " + sentence))
-                .ifPresent(sentence -> LOG.warn("no TLS connection to {}: {}", address.url(), sentence));
+                .ifPresent(
+                        sentence -> LOG.warn("cannot establish a TLS connection to {}: {}", address.url(), sentence));
         return reason;
     }
 

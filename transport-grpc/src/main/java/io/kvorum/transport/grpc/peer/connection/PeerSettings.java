@@ -19,21 +19,21 @@ public record PeerSettings(int messageBytesMax, long queueBytesMax, long snapsho
             64 * MEBIBYTE,
             2 * MEBIBYTE,
             1024 * MEBIBYTE,
-            "Longest message between members, in bytes; the largest request must fit.");
+            "Maximum size of a message between members, in bytes; must exceed the largest request.");
 
     static final ConfigKey<Long> QUEUE_BYTES_MAX = ConfigKey.bytes(
             "queue-bytes-max",
             64 * MEBIBYTE,
             MEBIBYTE,
             4096 * MEBIBYTE,
-            "Bytes that may wait for one other member; beyond, messages are dropped and sent again later.");
+            "Maximum bytes queued for one peer; further messages are dropped and resent later.");
 
     static final ConfigKey<Long> SNAPSHOT_BYTES_PER_SECOND = ConfigKey.bytes(
             "snapshot-bytes-per-second",
             64 * MEBIBYTE,
             64 * 1024,
             64 * 1024 * MEBIBYTE,
-            "Bytes per second that this member sends at most as snapshots to the others.");
+            "Maximum rate at which this member sends snapshots to its peers, in bytes per second.");
 
     public static final List<ConfigKey<?>> KEYS =
             List.of(MESSAGE_BYTES_MAX, QUEUE_BYTES_MAX, SNAPSHOT_BYTES_PER_SECOND);

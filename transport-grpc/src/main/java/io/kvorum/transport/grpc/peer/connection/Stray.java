@@ -30,7 +30,7 @@ record Stray(Kind kind, String description) {
     /** A connection, by what it began with. */
     static Stray connection(byte[] first) {
         if (first.length > 0 && first[0] == TLS_HANDSHAKE) {
-            return new Stray(Kind.TLS, "a TLS handshake, but this port speaks plain text");
+            return new Stray(Kind.TLS, "a TLS handshake, but this port does not use TLS");
         }
         String text = new String(first, StandardCharsets.ISO_8859_1);
         String line = text.lines().findFirst().orElse("");
@@ -39,7 +39,7 @@ record Stray(Kind kind, String description) {
         }
         return new Stray(
                 Kind.UNKNOWN,
-                "what is not HTTP/2 and begins with the bytes "
+                "an unknown protocol that begins with the bytes "
                         + HexFormat.of().formatHex(first, 0, Math.min(first.length, HEX_MAX)));
     }
 

@@ -34,7 +34,7 @@ final class StrayLog {
     void note(Stray stray, SocketAddress origin) {
         metrics.counter(
                         "kvorum_peer_strays_total",
-                        "Connections and calls at the peer port that no member made.",
+                        "Connections and calls on the peer port that did not come from a member.",
                         "kind",
                         stray.kind().label())
                 .increment();
@@ -51,7 +51,7 @@ final class StrayLog {
         String before = "";
         long now = clock.nanoseconds();
         if (now - periodBegan >= PERIOD_NANOSECONDS) {
-            before = untold == 0 ? "" : " (" + untold + " others before, only counted)";
+            before = untold == 0 ? "" : " (" + untold + " earlier ones were not logged)";
             periodBegan = now;
             untold = 0;
             told.clear();
@@ -60,7 +60,7 @@ final class StrayLog {
             untold++;
             return "";
         }
-        return "refused what came from " + host + " to the peer port, which is for members only: " + stray.description()
+        return "refused traffic from " + host + " to the peer port, which is for members only: " + stray.description()
                 + before;
     }
 }

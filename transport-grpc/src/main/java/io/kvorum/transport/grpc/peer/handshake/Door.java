@@ -73,7 +73,7 @@ public final class Door {
     private <Q> ServerCall.Listener<Q> open(
             ServerCall<Q, Bytes> call, Metadata headers, Room<Q> room, boolean forCallers) {
         GuardedCall guarded = new GuardedCall(call, handshakes.self());
-        ArrivingBytes.onExcess(() -> guarded.abort("too many long messages are under way"));
+        ArrivingBytes.onExcess(() -> guarded.abort("too many large messages are in flight"));
         Optional<PeerIdentity> sender = PeerIdentity.readFrom(headers);
         if (sender.isEmpty()) {
             Refusal refusal = new Refusal(RefusalReason.NO_HANDSHAKE, "this port is for members of a cluster only");
@@ -99,7 +99,7 @@ public final class Door {
         try {
             target = Optional.ofNullable(headers.get(PeerHeaders.TARGET)).map(MemberId::parse);
         } catch (IllegalArgumentException malformed) {
-            return Optional.of(new Refusal(RefusalReason.NO_HANDSHAKE, "the target's id cannot be read"));
+            return Optional.of(new Refusal(RefusalReason.NO_HANDSHAKE, "the target member ID is malformed"));
         }
         return HandshakeRules.judgeSender(handshakes.self(), guests.membership(), sender, target, openToStrangers);
     }
@@ -107,7 +107,7 @@ public final class Door {
     private Optional<Refusal> judgeSender(PeerIdentity sender) {
         if (sender.memberId().equals(handshakes.self().memberId())) {
             return Optional.of(new Refusal(
-                    RefusalReason.WRONG_TARGET, "the sender says that it is this one itself, " + sender.describe()));
+                    RefusalReason.WRONG_TARGET, "the sender has the same ID as this member: " + sender.describe()));
         }
         return guests.welcome(sender)
                 ? Optional.empty()

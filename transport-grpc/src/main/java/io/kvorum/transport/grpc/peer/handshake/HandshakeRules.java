@@ -28,7 +28,9 @@ final class HandshakeRules {
         if (sender.stranger()) {
             return openToStrangers
                     ? Optional.empty()
-                    : refusal(RefusalReason.MEMBERS_ONLY, "this is for members of cluster " + cluster(self) + " only");
+                    : refusal(
+                            RefusalReason.MEMBERS_ONLY,
+                            "this channel is for members of cluster " + cluster(self) + " only");
         }
         return judgeCluster(self, sender).or(() -> judgeMembers(self, membership, sender, target));
     }
@@ -50,8 +52,8 @@ final class HandshakeRules {
         }
         return refusal(
                 RefusalReason.VERSION,
-                self.describe() + " speaks versions " + self.protocolMin() + " to " + self.protocolMax()
-                        + " of the peer protocol, " + other.describe() + " speaks " + other.protocolMin() + " to "
+                self.describe() + " supports versions " + self.protocolMin() + " to " + self.protocolMax()
+                        + " of the peer protocol, " + other.describe() + " supports " + other.protocolMin() + " to "
                         + other.protocolMax());
     }
 
@@ -59,7 +61,7 @@ final class HandshakeRules {
         if (other.clusterId() != self.clusterId()) {
             return refusal(
                     RefusalReason.CLUSTER_MISMATCH,
-                    "cluster ID mismatch: " + self.describe() + " does not talk to " + other.describe());
+                    "cluster ID mismatch: " + self.describe() + " refuses to communicate with " + other.describe());
         }
         if (!other.consensus().equals(self.consensus())) {
             return refusal(
@@ -76,7 +78,8 @@ final class HandshakeRules {
         if (membership.removed().contains(id)) {
             return refusal(
                     RefusalReason.REMOVED,
-                    "member " + id + " has been removed from cluster " + cluster(self) + " and cannot come back");
+                    "member " + id + " has been removed from cluster " + cluster(self)
+                            + " and cannot rejoin; delete its data directory and add it as a new member");
         }
         return judgeTarget(self, target);
     }
@@ -87,7 +90,7 @@ final class HandshakeRules {
         }
         return refusal(
                 RefusalReason.WRONG_TARGET,
-                "member " + target.get() + " was looked for where " + answerer.describe() + " listens");
+                "member " + target.get() + " was expected at the address where " + answerer.describe() + " listens");
     }
 
     private static String cluster(PeerIdentity self) {

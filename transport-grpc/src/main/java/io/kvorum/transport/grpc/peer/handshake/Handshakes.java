@@ -61,8 +61,9 @@ public final class Handshakes {
     public Optional<Refusal> judgeAnswer(Metadata headers, MemberId target) {
         return PeerIdentity.readFrom(headers)
                 .map(answerer -> HandshakeRules.judgeAnswerer(self, answerer, target))
-                .orElseGet(() -> Optional.of(
-                        new Refusal(RefusalReason.NO_HANDSHAKE, "who answers there is no member of a cluster")));
+                .orElseGet(() -> Optional.of(new Refusal(
+                        RefusalReason.NO_HANDSHAKE,
+                        "the server at this address is not a Kvorum member; check the peer URL")));
     }
 
     /**

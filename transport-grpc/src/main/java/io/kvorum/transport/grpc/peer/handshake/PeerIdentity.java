@@ -55,7 +55,7 @@ public record PeerIdentity(
     /** Member and cluster, as they stand in messages for people. */
     public String describe() {
         return stranger()
-                ? "a stranger"
+                ? "a non-member"
                 : "member " + memberId.get() + " of cluster " + Long.toHexString(clusterId) + " (build " + build + ")";
     }
 

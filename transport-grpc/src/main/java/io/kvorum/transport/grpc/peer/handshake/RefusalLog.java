@@ -47,7 +47,7 @@ final class RefusalLog {
     private void count(Refusal refusal) {
         metrics.counter(
                         "kvorum_peer_handshakes_refused_total",
-                        "Handshakes of other members that this one refused.",
+                        "Peer handshakes that this member refused.",
                         "reason",
                         refusal.reason().name().toLowerCase(Locale.ROOT))
                 .increment();
@@ -56,7 +56,7 @@ final class RefusalLog {
     /** Another member is not talked to, whoever of the two refused. */
     void wasRefused(String target, Refusal refusal) {
         if (first("out", target, refusal)) {
-            LOG.warn("no connection to {}: {}", target, refusal.sentence());
+            LOG.warn("cannot connect to {}: {}", target, refusal.sentence());
         }
     }
 

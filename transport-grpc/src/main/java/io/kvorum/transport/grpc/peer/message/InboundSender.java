@@ -53,7 +53,7 @@ final class InboundSender {
     /** Ends the stream; nothing of it is handed on after the return. */
     synchronized void dismiss() {
         if (current != null) {
-            current.call.abort("another connection of this member took its place, or it is no member any more");
+            current.call.abort("the connection was replaced by a newer one, or its member was removed");
             current = null;
         }
     }

@@ -48,7 +48,7 @@ final class LinkMetrics {
     private Counter dropped(String urgency) {
         return metrics.counter(
                 "kvorum_peer_dropped_total",
-                "Messages dropped because there was no connection or its queue was full.",
+                "Messages dropped because the peer was not connected or its queue was full.",
                 "To",
                 to,
                 "urgency",
@@ -64,6 +64,6 @@ final class LinkMetrics {
                 self,
                 "Remote",
                 to);
-        metrics.gauge("kvorum_peer_queue_bytes", "Bytes that wait for a member.", queued, "To", to);
+        metrics.gauge("kvorum_peer_queue_bytes", "Bytes queued for a peer.", queued, "To", to);
     }
 }

@@ -125,7 +125,7 @@ final class PeerLink {
         loop.execute(() -> {
             closed = true;
             if (attempt != null) {
-                attempt.call.cancel("this member closes the connection", null);
+                attempt.call.cancel("this member is closing the connection", null);
             }
         });
     }
@@ -180,7 +180,7 @@ final class PeerLink {
                             refusal.get(),
                             peer.isListedAt(which.connection));
         } else if (wasConnected || failures == 1) {
-            LOG.info("no {} connection to member {}: {}", urgency, peer.id(), Refusal.describe(status));
+            LOG.info("not connected to member {} ({} messages): {}", peer.id(), urgency, Refusal.describe(status));
         }
         Duration delay = environment.jittered(passesByItself(refusal) ? backOff() : RETRY_REFUSED);
         loop.schedule(this::connectAgain, delay.toNanos(), TimeUnit.NANOSECONDS);
@@ -221,7 +221,7 @@ final class PeerLink {
             Metadata headers = environment.handshakes().introduction(Optional.of(peer.id()));
             headers.put(MessageMethod.URGENCY, urgency.name());
             timer = loop.schedule(
-                    () -> call.cancel("no answer to the handshake", null), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
+                    () -> call.cancel("the handshake timed out", null), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
             call.start(this, headers);
             call.request(Integer.MAX_VALUE);
         }
@@ -251,7 +251,7 @@ final class PeerLink {
 
         private void ping() {
             if (unansweredPings++ >= UNANSWERED_PINGS_MAX) {
-                call.cancel("no sign of life", null);
+                call.cancel("the peer stopped responding", null);
                 peer.silent();
                 return;
             }

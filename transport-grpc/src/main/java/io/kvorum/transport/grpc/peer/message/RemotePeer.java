@@ -94,7 +94,7 @@ public final class RemotePeer {
 
     /** The urgent connection lost all signs of life; what comes first over a new one is not to wait for the old one. */
     void silent() {
-        bulk.reconnect("no sign of life on the other connection");
+        bulk.reconnect("the peer stopped responding on the other connection");
     }
 
     void send(Urgency urgency, OutboundMessage message) {
@@ -105,7 +105,7 @@ public final class RemotePeer {
     void tooLong(Urgency urgency, int bytesMax) {
         (urgency == Urgency.URGENT ? urgent : bulk).lost(1);
         LOG.warn(
-                "dropped a message to member {} that is longer than the {} bytes of the peer transport's {}",
+                "dropped a message to member {} because it exceeds {} bytes; raise the peer transport's {} on all members",
                 id,
                 bytesMax,
                 PeerSettings.MESSAGE_BYTES_MAX.name());

@@ -48,7 +48,9 @@ public final class Roster implements Door.Guests {
         this.sentToUnknown = environment
                 .runtime()
                 .metrics()
-                .counter("kvorum_peer_sent_to_unknown_total", "Messages dropped because their receiver is no member.");
+                .counter(
+                        "kvorum_peer_sent_to_unknown_total",
+                        "Messages dropped because their recipient is not a member.");
     }
 
     @Override
@@ -110,7 +112,7 @@ public final class Roster implements Door.Guests {
     private void list(Member member) {
         List<PeerAddress> addresses = addresses(member.peerUrls(), LOG::warn);
         if (addresses.isEmpty()) {
-            LOG.warn("member {} has no peer URL that can be used", member.id());
+            LOG.warn("member {} has no usable peer URL; correct it with kvorumctl member update", member.id());
         } else {
             keep(member.id(), addresses).list(addresses);
         }
@@ -146,7 +148,7 @@ public final class Roster implements Door.Guests {
             return false;
         }
         newcomers.add(id);
-        LOG.info("{} is not in the membership yet that this member knows; it is heard", sender.describe());
+        LOG.info("accepting messages from {}, which is not yet in this member's member list", sender.describe());
         if (!named.isEmpty()) {
             keep(id, named);
         }

@@ -86,7 +86,7 @@ final class InboundSnapshot extends ServerCall.Listener<SnapshotPart> {
     /** Another stream takes its place, or its sender is no member any more. */
     void stop() {
         end(false);
-        call.abort("another stream of this snapshot took its place, or its sender is no member any more");
+        call.abort("the snapshot stream was replaced by a newer one, or its sender was removed");
     }
 
     /** Says where the sink stands. Any thread, also while the sink waits for the disk. */
@@ -136,7 +136,7 @@ final class InboundSnapshot extends ServerCall.Listener<SnapshotPart> {
         }
         SnapshotSink target = sink;
         if (target == null || !part.intact() || part.position() != target.received()) {
-            abort("a part of the snapshot is damaged or out of place");
+            abort("a snapshot chunk is corrupt or out of order");
             return;
         }
         try {
@@ -148,10 +148,10 @@ final class InboundSnapshot extends ServerCall.Listener<SnapshotPart> {
                     call.request(1);
                 }
                 case END -> target.seal().whenComplete((nothing, failure) -> sealed(failure));
-                case HEAD, MALFORMED -> abort("a part of the snapshot cannot be read");
+                case HEAD, MALFORMED -> abort("a snapshot chunk is malformed");
             }
         } catch (RuntimeException failure) {
-            LOG.warn("a snapshot of member {} cannot be written", from, failure);
+            LOG.warn("cannot write the snapshot received from member {}", from, failure);
             refuse(failure);
         }
     }

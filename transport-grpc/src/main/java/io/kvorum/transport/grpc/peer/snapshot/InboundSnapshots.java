@@ -50,8 +50,8 @@ public final class InboundSnapshots {
     private ServerCall.Listener<SnapshotPart> enter(GuardedCall call, Door.Visitor visitor) {
         PeerReceiver receiver = receivers.apply(Bytes.utf8(visitor.channel()));
         if (receiver == null) {
-            return call.turnAway(
-                    new Refusal(RefusalReason.BY_RECEIVER, "nobody takes snapshots on channel " + visitor.channel()));
+            return call.turnAway(new Refusal(
+                    RefusalReason.BY_RECEIVER, "no snapshot receiver is registered for channel " + visitor.channel()));
         }
         Sender sender = new Sender(visitor.id().orElseThrow(), visitor.channel());
         InboundSnapshot snapshot = new InboundSnapshot(

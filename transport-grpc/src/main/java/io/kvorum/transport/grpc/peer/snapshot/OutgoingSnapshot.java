@@ -139,7 +139,10 @@ final class OutgoingSnapshot {
                     everSent ? Outcome.UNKNOWN : Outcome.UNREACHABLE,
                     "snapshot to member " + peer.id() + ": " + Refusal.describe(status));
         } else {
-            LOG.info("snapshot to member {} is interrupted and goes on soon: {}", peer.id(), Refusal.describe(status));
+            LOG.info(
+                    "snapshot transfer to member {} was interrupted and will resume: {}",
+                    peer.id(),
+                    Refusal.describe(status));
             loop.schedule(this::connect, RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
@@ -151,7 +154,7 @@ final class OutgoingSnapshot {
             int length = source.read(position, chunk);
             backOnLoop(() -> reader.send(Bytes.wrap(chunk.array(), 0, length)), reader);
         } catch (RuntimeException failure) {
-            LOG.warn("snapshot to member {} cannot be read", peer.id(), failure);
+            LOG.warn("cannot read the snapshot for member {}", peer.id(), failure);
             backOnLoop(() -> fail(Outcome.UNKNOWN, "the snapshot cannot be read: " + failure.getMessage()), reader);
         }
     }
@@ -160,7 +163,8 @@ final class OutgoingSnapshot {
         try {
             loop.execute(() -> readDone(next, reader));
         } catch (RejectedExecutionException closed) {
-            done.completeExceptionally(new PeerCallException(Outcome.UNKNOWN, "this member's transport is closed"));
+            done.completeExceptionally(
+                    new PeerCallException(Outcome.UNKNOWN, "this member's peer transport is closed"));
         }
     }
 
@@ -202,7 +206,7 @@ final class OutgoingSnapshot {
 
         private void watch() {
             if (++silentPeriods >= SILENT_PERIODS_MAX) {
-                call.cancel("no sign of life of the receiver", null);
+                call.cancel("the receiver stopped responding", null);
             }
         }
 
@@ -220,7 +224,7 @@ final class OutgoingSnapshot {
         @Override
         public void onMessage(Bytes position) {
             if (position.length() != Long.BYTES) {
-                call.cancel("the receiver's position cannot be read", null);
+                call.cancel("the receiver sent a malformed position", null);
                 return;
             }
             silentPeriods = 0;

@@ -41,8 +41,7 @@ public final class OutgoingSnapshots {
     public CompletionStage<Void> send(MemberId to, String channel, Bytes head, SnapshotSource source) {
         RemotePeer peer = closed ? null : roster.find(to);
         if (peer == null) {
-            return CompletableFuture.failedFuture(
-                    new PeerCallException(Outcome.UNREACHABLE, "there is no other member " + to));
+            return CompletableFuture.failedFuture(new PeerCallException(Outcome.UNREACHABLE, "unknown peer " + to));
         }
         OutgoingSnapshot snapshot = new OutgoingSnapshot(environment, peer, channel, head, source, this);
         underWay.add(snapshot);
@@ -71,12 +70,12 @@ public final class OutgoingSnapshots {
     public void dismissOthers() {
         underWay.stream()
                 .filter(snapshot -> roster.find(snapshot.to()) == null)
-                .forEach(snapshot -> snapshot.stop("member " + snapshot.to() + " is no peer any more"));
+                .forEach(snapshot -> snapshot.stop("member " + snapshot.to() + " is no longer a peer"));
     }
 
     /** Ends all of them. */
     public void close() {
         closed = true;
-        underWay.forEach(snapshot -> snapshot.stop("this member's transport is closed"));
+        underWay.forEach(snapshot -> snapshot.stop("this member's peer transport is closed"));
     }
 }

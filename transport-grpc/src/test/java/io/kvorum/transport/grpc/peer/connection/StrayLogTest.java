@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is told of what does not belong at the peer port: enough, and never too much. */
 class StrayLogTest {
-    private static final String REFUSED =
-            "refused what came from 10.0.0.9 to the peer port, which is for members only: ";
+    private static final String REFUSED = "refused traffic from 10.0.0.9 to the peer port, which is for members only: ";
 
     private final Simulation simulation = new Simulation(1);
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "n1", Path.of("unused"));
@@ -39,9 +38,9 @@ class StrayLogTest {
 
         assertThat(lines)
                 .containsExactly(
-                        REFUSED + "a TLS handshake, but this port speaks plain text",
+                        REFUSED + "a TLS handshake, but this port does not use TLS",
                         REFUSED + "an HTTP/1 request, \"GET /members HTTP/1.1\"",
-                        REFUSED + "what is not HTTP/2 and begins with the bytes 0001ff",
+                        REFUSED + "an unknown protocol that begins with the bytes 0001ff",
                         REFUSED + "a call of etcdserverpb.KV/Range");
     }
 
@@ -64,7 +63,7 @@ class StrayLogTest {
         note(connection("GET / HTTP/1.1\r\n"), 9);
 
         assertThat(lines).hasSize(2);
-        assertThat(lines.get(1)).endsWith("HTTP/1.1\" (99 others before, only counted)");
+        assertThat(lines.get(1)).endsWith("HTTP/1.1\" (99 earlier ones were not logged)");
         assertThat(runtime.metrics().count("kvorum_peer_strays_total", "kind", "http1"))
                 .isEqualTo(101);
     }

@@ -8,12 +8,12 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.rpc.Rpc;
-import io.kvorum.api.rpc.Services;
 import io.kvorum.api.v2.AuthAnswer;
 import io.kvorum.api.v2.AuthV2;
 import io.kvorum.api.v2.KeyAnswer;
 import io.kvorum.api.v2.KeyError;
 import io.kvorum.api.v2.KeysV2;
+import io.kvorum.server.clients.ServiceInterceptor;
 import io.kvorum.server.logging.JsonLine;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.state.txn.TxnExecutor;
@@ -22,12 +22,13 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Writes a line for each call that changes something or is to open a door, when it has been answered. All client transports
- * go by the table of RPCs, so this is the one place, but for the services of the v2 API.
+ * Writes a line for each call that changes something or is to open a door, when it has been answered. Streams are not audited:
+ * they read, renew leases, or copy the data.
  *
  * @param users name of the user who makes a call; empty if nobody knows it
  */
-public record AuditedRpcs(AuditLog log, Clock clock, Function<RequestContext, String> users) {
+public record AuditedRpcs(AuditLog log, Clock clock, Function<RequestContext, String> users)
+        implements ServiceInterceptor {
     /** Those that change nothing. What is not known here may. */
     private static final Set<String> READS = Set.of(
             "AuthStatus",
@@ -44,14 +45,18 @@ public record AuditedRpcs(AuditLog log, Clock clock, Function<RequestContext, St
             "UserGet",
             "UserList");
 
-    /** The same services for transports. Streams are not audited: they read, renew leases, or copy the data. */
-    public Services over(Services services) {
-        return services.withRpcs(this::audited)
-                .withService(KeysV2.class, keys -> new AuditedKeysV2(keys, this))
-                .withService(AuthV2.class, users -> new AuditedAuthV2(users, this));
+    @Override
+    public KeysV2 intercept(KeysV2 keys) {
+        return new AuditedKeysV2(keys, this);
     }
 
-    private <S, Q extends Message, A> Rpc<S, Q, A> audited(Rpc<S, Q, A> rpc) {
+    @Override
+    public AuthV2 intercept(AuthV2 auth) {
+        return new AuditedAuthV2(auth, this);
+    }
+
+    @Override
+    public <S, Q extends Message, A> Rpc<S, Q, A> intercept(Rpc<S, Q, A> rpc) {
         if (!(rpc.call() instanceof Rpc.Unary<S, Q, A> call)
                 || READS.contains(rpc.method().getName())) {
             return rpc;

@@ -3,27 +3,25 @@ package io.kvorum.server.tracing;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.kvorum.api.rpc.Rpc;
-import io.kvorum.api.rpc.Services;
 import io.kvorum.api.v2.KeysV2;
+import io.kvorum.server.clients.ServiceInterceptor;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.TracerProvider;
 
-/**
- * Puts a span around each call, from its arrival to its end. All client transports go by the table of RPCs, so this is the one
- * place.
- */
-public record TracedRpcs(Tracer tracer) {
+/** Puts a span around each call, from its arrival to its end. */
+public record TracedRpcs(Tracer tracer) implements ServiceInterceptor {
     /** @param spans who gets the spans */
     public TracedRpcs(TracerProvider spans) {
         this(spans.get("io.kvorum.server"));
     }
 
-    /** The same services for transports. */
-    public Services over(Services services) {
-        return services.withRpcs(this::traced).withService(KeysV2.class, keys -> new TracedKeysV2(keys, tracer));
+    @Override
+    public KeysV2 intercept(KeysV2 keys) {
+        return new TracedKeysV2(keys, tracer);
     }
 
-    private <S, Q extends Message, A> Rpc<S, Q, A> traced(Rpc<S, Q, A> rpc) {
+    @Override
+    public <S, Q extends Message, A> Rpc<S, Q, A> intercept(Rpc<S, Q, A> rpc) {
         MethodDescriptor method = rpc.method();
         return rpc.withCall(traced(
                 rpc.call(), new CallSpans(tracer, "grpc", method.getService().getFullName(), method.getName())));

@@ -1,9 +1,9 @@
 package io.kvorum.server.wiring;
 
-import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
 import io.kvorum.server.audit.AuditLog;
 import io.kvorum.server.audit.AuditedRpcs;
+import io.kvorum.server.clients.ServiceInterceptor;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.LogSettings;
 import io.kvorum.server.runtime.OpenResources;
@@ -22,9 +22,8 @@ record Audit(NodeRuntime runtime, Optional<AuditLog> log) {
                         .map(file -> resources.opened("audit log", AuditLog.open(Path.of(file), runtime))));
     }
 
-    /** The engine's services as clients are to call them. */
-    Services over(Engine engine) {
-        return log.map(open -> new AuditedRpcs(open, runtime.clock(), engine::userOf).over(engine.services()))
-                .orElse(engine.services());
+    /** Empty if there is no audit log. */
+    Optional<ServiceInterceptor> interceptor(Engine engine) {
+        return log.map(open -> new AuditedRpcs(open, runtime.clock(), engine::userOf));
     }
 }

@@ -123,8 +123,8 @@ public final class Node implements AutoCloseable {
                 MemberModule.byReflection(new MemberModule(configuration, resources)),
                 MemberModule.byReflection(serving));
         // What may be refused comes before anything is asked or written (C74).
-        Audit audit = injector.getInstance(Audit.class);
-        Tracing tracing = injector.getInstance(Tracing.class);
+        injector.getInstance(Audit.class);
+        injector.getInstance(Tracing.class);
         ClientPort clients = injector.getInstance(ClientPort.class);
         PeerPortHold hold = injector.getInstance(PeerPortHold.class);
         NodeIdentity identity = injector.getInstance(NodeIdentity.class);
@@ -136,7 +136,8 @@ public final class Node implements AutoCloseable {
         // Consensus has made its channels by now: nothing arrives unheard.
         hold.close();
         startPeers(injector.getInstance(PeerTransport.class), configuration);
-        clients.beginMonitoring(engine.services());
+        Services services = injector.getInstance(Services.class);
+        clients.beginMonitoring(services);
         awaitReady(engine, runtime, configuration);
         if (storage.limits().durable()) {
             DataDirectory directory = injector.getInstance(DataDirectory.class);
@@ -147,8 +148,8 @@ public final class Node implements AutoCloseable {
             Consensus consensus = injector.getInstance(Consensus.class);
             warmUp.accept(() -> anotherLeads(consensus.status()));
         }
-        clients.serve(tracing.over(audit.over(engine)));
-        Node node = new Node(resources, runtime, clients, identity, engine.services(), configuration.parts());
+        clients.serve(services);
+        Node node = new Node(resources, runtime, clients, identity, services, configuration.parts());
         // The calls of a node that was halted are never answered: their connections end, and clients go elsewhere.
         resources.opened(
                 "client calls",

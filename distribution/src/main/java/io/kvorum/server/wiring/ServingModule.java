@@ -3,9 +3,13 @@ package io.kvorum.server.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import io.kvorum.api.rpc.Services;
+import io.kvorum.engine.Engine;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.bootstrap.NameService;
 import io.kvorum.server.clients.ClientPort;
+import io.kvorum.server.clients.InterceptedServices;
+import io.kvorum.server.clients.ServiceInterceptor;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.directory.DataDirectory;
@@ -17,6 +21,9 @@ import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a member has that serves clients, besides what every one has: all processors, ports, an audit log, and traces. */
 final class ServingModule extends AbstractModule {
@@ -54,6 +61,16 @@ final class ServingModule extends AbstractModule {
     @Singleton
     Tracing tracing(Configuration configuration, OpenResources resources) {
         return Tracing.open(configuration, resources);
+    }
+
+    /** What transports and embedding programs call. Available once the engine has started. */
+    @Provides
+    @Singleton
+    Services services(Engine engine, Tracing tracing, Audit audit) {
+        List<ServiceInterceptor> interceptors = Stream.of(tracing.interceptor(), audit.interceptor(engine))
+                .flatMap(Optional::stream)
+                .toList();
+        return InterceptedServices.of(engine.services(), interceptors);
     }
 
     @Provides

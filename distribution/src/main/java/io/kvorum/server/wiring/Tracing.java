@@ -1,6 +1,6 @@
 package io.kvorum.server.wiring;
 
-import io.kvorum.api.rpc.Services;
+import io.kvorum.server.clients.ServiceInterceptor;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.LogSettings;
 import io.kvorum.server.runtime.OpenResources;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * Puts a span around each call where somebody collects them: the collector that is configured, or else whoever has registered
  * with OpenTelemetry in this process, as a Java agent does. Without them nothing stands before a call.
  */
-record Tracing(Optional<TracedRpcs> rpcs) {
+record Tracing(Optional<ServiceInterceptor> interceptor) {
     /** @throws io.kvorum.spi.ComponentException if spans cannot be sent as it is configured */
     static Tracing open(Configuration configuration, OpenResources resources) {
         if (configuration.get(LogSettings.ENABLE_DISTRIBUTED_TRACING)) {
@@ -38,10 +38,5 @@ record Tracing(Optional<TracedRpcs> rpcs) {
             // A program that embeds the member chooses its libraries. Older ones cannot be asked without a side effect.
             return false;
         }
-    }
-
-    /** The services as clients are to call them. */
-    Services over(Services services) {
-        return rpcs.map(traced -> traced.over(services)).orElse(services);
     }
 }

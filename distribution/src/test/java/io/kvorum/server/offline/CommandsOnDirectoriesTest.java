@@ -141,6 +141,29 @@ final class CommandsOnDirectoriesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"migrate damaged", "migrate damaged --storage=mapdb"})
+    void migrateRequiresTheLogUnlessAFlagSaysOtherwise(String command) throws IOException {
+        Files.move(copy().resolve("member/wal"), directory.resolve("log"));
+
+        CommandRun refused = CommandRun.utl(directory, command + " -o new");
+        assertThat(refused.error()).contains("damaged/member/wal is missing", "--wal-dir", "--without-log");
+        assertThat(refused.status()).isEqualTo(1);
+        assertThat(directory).isDirectoryNotContaining("glob:**new*");
+
+        CommandRun complete = CommandRun.utl(directory, command + " -o new --wal-dir=log");
+        assertThat(complete.error()).isEmpty();
+        assertThat(complete.status()).isZero();
+        CommandRun allowed = CommandRun.utl(directory, command + " -o other --without-log");
+        assertThat(allowed.error()).startsWith("Warning: ");
+        assertThat(allowed.status()).isZero();
+
+        // The log of a directory that has never served has no entries, and is complete all the same
+        CommandRun again = CommandRun.utl(directory, "migrate new -o again");
+        assertThat(again.error()).isEmpty();
+        assertThat(again.out()).endsWith(" at revision 8\n");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"salvage damaged", "migrate damaged", "migrate damaged --storage=mapdb"})
     void whatCannotBeIsRefusedAndNothingIsMade(String command) throws IOException {
         Path damaged = copy();

@@ -14,7 +14,6 @@ import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.e2e.GrpcClient;
-import io.kvorum.e2e.Programs;
 import io.kvorum.e2e.RealEtcd;
 import io.kvorum.e2e.Requests;
 import io.kvorum.server.process.ServerProcess;
@@ -26,9 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The data directory of an etcd that was killed becomes one of Kvorum, and goes back, with all that clients see. */
 final class MigrationIT {
@@ -37,19 +36,10 @@ final class MigrationIT {
     @TempDir
     private Path directory;
 
-    @Test
-    void withDebiansEtcd() throws IOException {
-        moveThereAndBack(Programs.require("etcd"));
-    }
-
-    @Test
-    void withEtcd37() throws IOException {
-        String program = System.getProperty("kvorum.etcd37", "");
-        Assumptions.assumeFalse(program.isEmpty(), "program etcd 3.7 is not named by -Dkvorum.etcd37");
-        moveThereAndBack(Path.of(program));
-    }
-
-    private void moveThereAndBack(Path program) throws IOException {
+    @ParameterizedTest
+    @EnumSource(EtcdRelease.class)
+    void moveThereAndBack(EtcdRelease release) throws IOException {
+        Path program = release.program();
         int hash;
         try (RealEtcd etcd = RealEtcd.start(program, folder("first"));
                 GrpcClient client = new GrpcClient(etcd.endpoint())) {

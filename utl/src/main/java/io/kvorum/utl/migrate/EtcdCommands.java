@@ -14,7 +14,10 @@ import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.lease.LeaseRules;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,8 +63,14 @@ final class EtcdCommands {
     private static final LeaseRules LEASES = LeaseRules.of(Duration.ofMillis(100), Duration.ofSeconds(1));
 
     private static final int HASH_COST = 10;
+    private static final int PASSWORD_BYTES_MAX = 72;
 
-    private EtcdCommands() {}
+    private final String clusterVersion;
+
+    /** @param clusterVersion as in etcd's database; empty if it has none */
+    EtcdCommands(String clusterVersion) {
+        this.clusterVersion = clusterVersion;
+    }
 
     /**
      * The command in an entry.
@@ -69,7 +78,7 @@ final class EtcdCommands {
      * @return empty if it changes nothing that is taken over
      * @throws NewerDataException if it is one of a release that this one does not know
      */
-    static Optional<Bytes> of(EtcdLog.Entry entry) throws IOException {
+    Optional<Bytes> of(EtcdLog.Entry entry) throws IOException {
         Fields request = Fields.parse(entry.data());
         if (request.texts().containsKey(OLD)) {
             return Optional.empty();
@@ -81,9 +90,10 @@ final class EtcdCommands {
                 Caller caller = DECIDED.contains(field.getKey())
                         ? Caller.INTERNAL
                         : Caller.of(header.bytes(2).toStringUtf8(), header.number(3));
-                MessageLite parsed = decided(operation.parse(field.getValue()));
+
                 long id = header.number(ID) != 0 ? header.number(ID) : request.number(ID);
-                return Optional.of(Command.encode(caller, operation, id, 0, 0, 0, parsed));
+                return decided(operation.parse(field.getValue()))
+                        .map(parsed -> Command.encode(caller, operation, id, 0, 0, 0, parsed));
             }
             if (field.getKey() != HEADER && !WITHOUT_EFFECT.contains(field.getKey())) {
                 throw new NewerDataException(
@@ -94,35 +104,53 @@ final class EtcdCommands {
     }
 
     /**
-     * What etcd finds out when it applies an entry stands in the log here: that a lifetime is too short, and, before release 3.5, the
-     * hash of a password.
+     * Completes what etcd decides when it applies an entry, and Kvorum before it logs one: the minimum TTL, and the password hash.
+     *
+     * @return empty if etcd rejects the request
      */
-    private static MessageLite decided(MessageLite request) {
+    private Optional<MessageLite> decided(MessageLite request) {
         if (request instanceof LeaseGrantRequest grant) {
-            return grant.toBuilder()
+            return Optional.of(grant.toBuilder()
                     .setTTL(LEASES.grantedLifetime(grant.getTTL()))
-                    .build();
+                    .build());
         }
-        if (request instanceof AuthUserAddRequest user
-                && user.getHashedPassword().isEmpty()
-                && !user.getOptions().getNoPassword()) {
-            return user.toBuilder()
-                    .clearPassword()
-                    .setHashedPassword(hash(user.getPassword()))
-                    .build();
+        if (request instanceof AuthUserAddRequest user) {
+            Optional<String> hash = user.getOptions().getNoPassword()
+                    ? Optional.of("")
+                    : hash(user.getPassword(), user.getHashedPassword());
+            return hash.map(stored ->
+                    user.toBuilder().clearPassword().setHashedPassword(stored).build());
         }
-        if (request instanceof AuthUserChangePasswordRequest user
-                && user.getHashedPassword().isEmpty()) {
-            return user.toBuilder()
-                    .clearPassword()
-                    .setHashedPassword(hash(user.getPassword()))
-                    .build();
+        if (request instanceof AuthUserChangePasswordRequest user) {
+            // Since 3.5 an empty password locks the user out; 3.4 hashes it. If the release is unknown, the safer
+            // reading wins.
+            boolean locksOut = user.getPassword().isEmpty()
+                    && user.getHashedPassword().isEmpty()
+                    && !clusterVersion.startsWith("3.4.");
+            Optional<String> hash = locksOut ? Optional.of("") : hash(user.getPassword(), user.getHashedPassword());
+            return hash.map(stored ->
+                    user.toBuilder().clearPassword().setHashedPassword(stored).build());
         }
-        return request;
+        return Optional.of(request);
     }
 
-    private static String hash(String password) {
-        return BCrypt.withDefaults().hashToString(HASH_COST, password.toCharArray());
+    /** etcd 3.4 logs the password, later releases its bcrypt hash in base64. Empty if that does not decode. */
+    private static Optional<String> hash(String password, String encodedHash) {
+        if (encodedHash.isEmpty()) {
+            // etcd 3.4 accepts longer passwords, of which bcrypt uses only this many bytes
+            byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
+            byte[] used = Arrays.copyOf(bytes, Math.min(bytes.length, PASSWORD_BYTES_MAX));
+            return Optional.of(new String(BCrypt.withDefaults().hash(HASH_COST, used), StandardCharsets.US_ASCII));
+        }
+        // A client may supply the hash itself. Go's decoder skips line breaks and requires padding.
+        String compact = encodedHash.replace("\r", "").replace("\n", "");
+        try {
+            return compact.length() % 4 == 0
+                    ? Optional.of(new String(Base64.getDecoder().decode(compact), StandardCharsets.UTF_8))
+                    : Optional.empty();
+        } catch (IllegalArgumentException notBase64) {
+            return Optional.empty();
+        }
     }
 
     /** Whether an entry changes keys of the v2 API, which are in another store and are not taken over. */

@@ -3,75 +3,122 @@ package io.kvorum.utl.migrate;
 import com.google.protobuf.ByteString;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
- * What etcd's log has beyond its database.
+ * etcd's write-ahead log as a sequence of Raft entries. Entries are never kept in memory: {@link #scan} finds out which ones a later leader
+ * has overwritten, and {@link #read} streams the others.
  *
- * @param clusterId of the cluster; 0 if there is no log
- * @param memberId of the member that wrote it
- * @param entries behind the one that the database has last, ascending without gap
+ * <p>Uncommitted entries count too. In a cluster of one member etcd would commit them at its next start, and in a larger one they may have
+ * been acknowledged although this member has not recorded the commit.
  */
-record EtcdLog(long clusterId, long memberId, List<Entry> entries) {
-    /** Kinds of entries. */
+final class EtcdLog {
+    /** Entry types. */
     static final int COMMAND = 0;
 
     static final int MEMBERSHIP = 1;
 
-    /**
-     * An entry.
-     *
-     * @param type {@link #COMMAND}, {@link #MEMBERSHIP} or one of a later release
-     */
+    /** @param type {@link #COMMAND}, {@link #MEMBERSHIP} or one of a later release */
     record Entry(long index, long term, int type, ByteString data) {}
 
-    /**
-     * Reads a log. All of its entries count: in a cluster of one member each of them is committed, and where a new cluster begins with the data
-     * of one member, nothing that it has is to get lost.
-     *
-     * @param after the index of the last entry that the database has
-     * @throws ComponentException if entries are missing between the two
-     */
-    static EtcdLog read(Path directory, long after) throws IOException {
-        List<Entry> entries = new ArrayList<>();
-        long[] ids = new long[2];
-        new EtcdLogFiles(directory).read((type, data) -> {
-            Fields fields = Fields.parse(data);
-            if (type == EtcdLogFiles.METADATA) {
-                ids[0] = fields.number(2);
-                ids[1] = fields.number(1);
-            } else if (type == EtcdLogFiles.ENTRY) {
-                add(entries, entry(fields), after);
-            }
-        });
-        long next = after + 1;
-        if (!entries.isEmpty() && entries.get(0).index() != next) {
-            throw new ComponentException(
-                    "etcd's log begins with entry " + entries.get(0).index()
-                            + ", and its database ends with entry " + after
-                            + ". If etcd was killed while it got a snapshot from another member,"
-                            + " start it once, stop it, and try again");
+    @FunctionalInterface
+    interface EntryVisitor {
+        void entry(Entry entry) throws IOException;
+    }
+
+    /** Entry record number {@code record} overwrites the earlier entries from {@code index} on. */
+    private record Truncation(long record, long index) {}
+
+    private final EtcdDirectoryLock lock;
+
+    /** Ascending by record and by index. */
+    private final Deque<Truncation> truncations = new ArrayDeque<>();
+
+    private long clusterId;
+    private long memberId;
+    private long entryRecords;
+    private long contiguousFrom;
+    private long lastIndex;
+    private long committed;
+
+    private EtcdLog(EtcdDirectoryLock lock) {
+        this.lock = lock;
+    }
+
+    /** @throws ComponentException if the log is damaged */
+    static EtcdLog scan(EtcdDirectoryLock lock) throws IOException {
+        EtcdLog log = new EtcdLog(lock);
+        new EtcdLogFiles(lock).read((type, data) -> log.note(type, Fields.parse(data)));
+        return log;
+    }
+
+    private void note(int type, Fields fields) {
+        if (type == EtcdLogFiles.METADATA) {
+            memberId = fields.number(1);
+            clusterId = fields.number(2);
+        } else if (type == EtcdLogFiles.HARD_STATE) {
+            committed = fields.number(3);
+        } else if (type == EtcdLogFiles.ENTRY) {
+            noteEntry(entry(fields).index());
         }
-        return new EtcdLog(ids[0], ids[1], List.copyOf(entries));
+    }
+
+    private void noteEntry(long index) {
+        if (index <= lastIndex) {
+            while (!truncations.isEmpty() && truncations.getLast().index() >= index) {
+                truncations.removeLast();
+            }
+            truncations.add(new Truncation(entryRecords, index));
+        }
+        if (entryRecords == 0 || index > lastIndex + 1 || index < contiguousFrom) {
+            contiguousFrom = index;
+        }
+        lastIndex = index;
+        entryRecords++;
     }
 
     private static Entry entry(Fields fields) {
         return new Entry(fields.number(3), fields.number(2), (int) fields.number(1), fields.bytes(4));
     }
 
-    /** A later record for an index overrules the earlier one and everything after it. */
-    private static void add(List<Entry> entries, Entry entry, long after) {
-        while (!entries.isEmpty() && entries.get(entries.size() - 1).index() >= entry.index()) {
-            entries.remove(entries.size() - 1);
-        }
-        if (entry.index() <= after) {
-            return;
-        }
-        if (!entries.isEmpty() && entries.get(entries.size() - 1).index() != entry.index() - 1) {
-            throw new ComponentException("etcd's log lacks entries before entry " + entry.index());
-        }
-        entries.add(entry);
+    /** 0 if there is no log. */
+    long clusterId() {
+        return clusterId;
+    }
+
+    /** 0 if there is no log. */
+    long memberId() {
+        return memberId;
+    }
+
+    /** The highest index that the member had reached, by an entry or by a snapshot from its leader; 0 if there is no log. */
+    long end() {
+        return Math.max(lastIndex, committed);
+    }
+
+    /** Whether every entry after {@code index} and up to {@link #end} is in the log. */
+    boolean hasAllAfter(long index) {
+        return end() <= index || lastIndex == end() && contiguousFrom <= index + 1;
+    }
+
+    /** Streams the entries after an index that were not overwritten, in ascending order. May be repeated. */
+    void read(long after, EntryVisitor visitor) throws IOException {
+        Deque<Truncation> ahead = new ArrayDeque<>(truncations);
+        long[] record = {0};
+        new EtcdLogFiles(lock).read((type, data) -> {
+            if (type != EtcdLogFiles.ENTRY) {
+                return;
+            }
+            if (!ahead.isEmpty() && ahead.getFirst().record() == record[0]) {
+                ahead.removeFirst();
+            }
+            record[0]++;
+            Entry entry = entry(Fields.parse(data));
+            if (entry.index() > after
+                    && (ahead.isEmpty() || entry.index() < ahead.getFirst().index())) {
+                visitor.entry(entry);
+            }
+        });
     }
 }

@@ -30,7 +30,7 @@ final class EtcdLogFiles {
     private static final int PADDING_SHIFT = 56;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final Path directory;
+    private final EtcdDirectoryLock lock;
     private final LogChecksum checksum = new LogChecksum();
     private boolean begun;
 
@@ -40,12 +40,13 @@ final class EtcdLogFiles {
         void record(int type, ByteString data) throws IOException;
     }
 
-    EtcdLogFiles(Path directory) {
-        this.directory = directory;
+    /** For one pass over the log. */
+    EtcdLogFiles(EtcdDirectoryLock lock) {
+        this.lock = lock;
     }
 
-    /** Its files, oldest first. */
-    List<Path> files() throws IOException {
+    /** The log files in a directory, oldest first. */
+    static List<Path> list(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
@@ -63,11 +64,11 @@ final class EtcdLogFiles {
      * @throws ComponentException if there is other damage, or a file is missing
      */
     void read(Taker taker) throws IOException {
-        List<Path> files = files();
+        List<Path> files = lock.logFiles();
         for (int i = 0; i < files.size(); i++) {
             if (i > 0 && number(files.get(i)) != number(files.get(i - 1)) + 1) {
                 throw new ComponentException("a file of etcd's log is missing between " + files.get(i - 1) + " and "
-                        + files.get(i).getFileName());
+                        + files.get(i).getFileName() + ". Migrate another member, or restore a snapshot");
             }
             read(files.get(i), i == files.size() - 1, taker);
         }
@@ -81,8 +82,7 @@ final class EtcdLogFiles {
     private void read(Path file, boolean isLast, Taker taker) throws IOException {
         long size = Files.size(file);
         long position = 0;
-        try (DataInputStream in =
-                new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(lock.open(file), BUFFER_BYTES))) {
             while (position + Long.BYTES <= size) {
                 long word = Long.reverseBytes(in.readLong());
                 if (word == 0) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -83,37 +84,48 @@ public final class EtcdMembers {
         return child != null && child.isJsonObject() ? child.getAsJsonObject() : new JsonObject();
     }
 
-    /** Follows a change in the log. */
+    /** Follows a change in the log. etcd validates changes when it applies them, so the log also has those that it rejected. */
     void change(EtcdLog.Entry entry) throws IOException {
         Fields change = Fields.parse(entry.data());
         long id = change.number(3);
-        switch ((int) change.number(2)) {
-            case ADD, ADD_LEARNER, UPDATE -> {
-                JsonObject member = object(change.bytes(4).toStringUtf8());
-                Member known = members.get(id);
-                if (known != null
-                        && member.has("isPromote")
-                        && member.get("isPromote").getAsBoolean()) {
-                    members.put(id, new Member(known.id(), known.peerUrls(), false));
-                } else {
-                    member.addProperty("id", id);
-                    put(member);
-                }
-            }
-            case REMOVE -> members.remove(id);
-            default -> throw new IOException("entry " + entry.index() + " changes members in an unknown way");
+        int kind = (int) change.number(2);
+        if (kind == REMOVE) {
+            members.remove(id);
+            return;
         }
+        if (kind != ADD && kind != ADD_LEARNER && kind != UPDATE) {
+            throw new IOException("entry " + entry.index() + " of etcd's log has an unknown membership change " + kind);
+        }
+        JsonObject member = object(change.bytes(4).toStringUtf8());
+        Member known = members.get(id);
+        if (member.has("isPromote") && member.get("isPromote").getAsBoolean()) {
+            if (known != null) {
+                members.put(id, new Member(known.id(), known.peerUrls(), false));
+            }
+        } else if ((known != null) == (kind == UPDATE) && !isTakenByAnother(id, peerUrls(member))) {
+            boolean learner = known == null ? kind == ADD_LEARNER : known.learner();
+            members.put(id, new Member(new MemberId(id), peerUrls(member), learner));
+        }
+    }
+
+    private boolean isTakenByAnother(long id, List<String> urls) {
+        return members.values().stream()
+                .anyMatch(other -> other.id().value() != id && !Collections.disjoint(other.peerUrls(), urls));
+    }
+
+    private static List<String> peerUrls(JsonObject member) {
+        List<String> urls = new ArrayList<>();
+        if (member.get("peerURLs") instanceof JsonArray listed) {
+            listed.forEach(url -> urls.add(url.getAsString()));
+        }
+        return urls;
     }
 
     private void put(JsonObject member) {
         long id = member.get("id").getAsBigInteger().longValue();
-        List<String> urls = new ArrayList<>();
-        JsonArray listed = member.getAsJsonArray("peerURLs");
-        if (listed != null) {
-            listed.forEach(url -> urls.add(url.getAsString()));
-        }
+
         boolean learner = member.has("isLearner") && member.get("isLearner").getAsBoolean();
-        members.put(id, new Member(new MemberId(id), urls, learner));
+        members.put(id, new Member(new MemberId(id), peerUrls(member), learner));
     }
 
     private static JsonObject object(String json) {

@@ -1,6 +1,6 @@
 package io.kvorum.utl.migrate;
 
-import com.google.protobuf.ByteString;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -9,111 +9,121 @@ import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.state.Applied;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.EtcdImage;
+import io.kvorum.state.part.Outcome;
+import io.kvorum.utl.member.BatchedReplay;
 import io.kvorum.utl.source.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
+import java.nio.file.attribute.FileTime;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/** The data directory of an etcd that does not run. It is only read. */
+/** The data directory of a stopped etcd. It is only read. */
 final class EtcdSource implements AutoCloseable {
-    private static final int BATCH_ENTRIES = 1000;
+    /** Kvorum leaves one line of text in place of etcd's database. */
+    private static final int DATABASE_BYTES_MIN = 1024;
 
+    private static final Set<ErrorCode> DENIALS =
+            Set.of(ErrorCode.PERMISSION_DENIED, ErrorCode.USER_EMPTY, ErrorCode.AUTH_OLD_REVISION);
+
+    private final Path database;
+    private final FileTime databaseModified;
     private final SnapshotFile file;
     private final EtcdImage image;
     private final EtcdLog log;
-    private final EtcdMembers members = new EtcdMembers();
-    private final List<Bytes> commands = new ArrayList<>();
+    private final long applied;
+    private final EtcdCommands commands;
+    private EtcdMembers members = new EtcdMembers();
     private long oldKeys;
+    private long replayed;
+    private long denied;
 
     /** Whether etcd has written to a data directory. */
     static boolean isIn(Path directory, Path log) throws IOException {
-        return !new EtcdLogFiles(log).files().isEmpty()
-                || Files.isRegularFile(database(directory)) && !Files.isDirectory(log);
+        return !EtcdLogFiles.list(log).isEmpty()
+                || Files.isRegularFile(database(directory)) && Files.size(database(directory)) >= DATABASE_BYTES_MIN;
     }
 
-    private static Path database(Path directory) {
-        return directory.resolve("member").resolve("snap").resolve("db");
+    static Path database(Path directory) {
+        return snapshots(directory).resolve("db");
     }
 
-    /** @param logDirectory where its log is */
-    EtcdSource(Path directory, Path logDirectory) throws IOException {
-        if (!Files.isRegularFile(database(directory))) {
-            throw new ComponentException(
-                    "there is no " + database(directory) + ": this is no data directory of etcd 3");
+    private static Path snapshots(Path directory) {
+        return directory.resolve("member").resolve("snap");
+    }
+
+    /** @param lock must be held until this is closed */
+    EtcdSource(Path directory, EtcdDirectoryLock lock) throws IOException {
+        database = database(directory);
+        if (!Files.isRegularFile(database)) {
+            throw new ComponentException(database + " does not exist, so this is not a data directory of etcd 3");
         }
-        file = SnapshotFile.open(database(directory));
+        databaseModified = Files.getLastModifiedTime(database);
+        file = SnapshotFile.open(database);
         try {
             image = new EtcdImage(file);
-            long applied = appliedIndex();
-            Optional<Fields> snapshot =
-                    newestSnapshot(directory.resolve("member").resolve("snap"));
-            long known = Math.min(applied, snapshot.isPresent() ? readMembers(snapshot.get()) : applied);
-            if (members.isEmpty()) {
-                members.readDatabase(image);
-                known = applied;
+            applied = row("meta", "consistent_index")
+                    .filter(value -> value.length() == Long.BYTES)
+                    .map(value -> value.toByteBuffer().getLong())
+                    .orElse(0L);
+            commands = new EtcdCommands(
+                    row("cluster", "clusterVersion").map(Bytes::toUtf8).orElse(""));
+            log = EtcdLog.scan(lock);
+            if (!log.hasAllAfter(applied)) {
+                throw new ComponentException("etcd's database ends at entry " + applied + ", and its log lacks entries"
+                        + " between that one and entry " + log.end() + ". If etcd was killed while it received a"
+                        + " snapshot from another member, start it once, stop it, and retry");
             }
-            log = EtcdLog.read(logDirectory, known);
-            for (EtcdLog.Entry entry : log.entries()) {
-                take(entry, applied);
-            }
+            readMembersAndOldKeys(RaftSnapshot.newest(snapshots(directory), Math.max(applied, log.end())));
         } catch (IOException | RuntimeException failure) {
             file.close();
             throw failure;
         }
     }
 
-    private long appliedIndex() {
-        try (RowCursor rows = image.rows("meta")) {
+    private Optional<Bytes> row(String bucket, String key) {
+        try (RowCursor rows = image.rows(bucket)) {
             while (rows.next()) {
-                if (rows.key().equals(Bytes.utf8("consistent_index"))
-                        && rows.value().length() == Long.BYTES) {
-                    return rows.value().toByteBuffer().getLong();
+                if (rows.key().equals(Bytes.utf8(key))) {
+                    return Optional.of(rows.value());
                 }
             }
         }
-        return 0;
+        return Optional.empty();
     }
 
-    /** The newest snapshot of the log, which has members and keys of the v2 API; not there in a young member. */
-    private static Optional<Fields> newestSnapshot(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            Optional<Path> newest = entries.filter(
-                            entry -> entry.getFileName().toString().endsWith(".snap"))
-                    .max(Comparator.naturalOrder());
-            return newest.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Fields.parse(Fields.parse(ByteString.copyFrom(Files.readAllBytes(newest.get())))
-                            .bytes(2)));
+    /** Before 3.6 the v2 store is authoritative for the members, so it is preferred if the log continues it. */
+    private void readMembersAndOldKeys(RaftSnapshot snapshot) throws IOException {
+        if (!snapshot.v2Store().isEmpty()) {
+            oldKeys = members.readOldStore(snapshot.v2Store());
         }
-    }
-
-    /** Gives the index up to which the members are known then. */
-    private long readMembers(Fields snapshot) throws IOException {
-        if (!snapshot.bytes(1).isEmpty()) {
-            oldKeys = members.readOldStore(snapshot.bytes(1));
+        boolean fromDatabase = members.isEmpty() || isLogBehind() || !log.hasAllAfter(snapshot.index());
+        if (fromDatabase) {
+            members = new EtcdMembers();
+            members.readDatabase(image);
         }
-        return Fields.parse(snapshot.bytes(2)).number(2);
-    }
-
-    private void take(EtcdLog.Entry entry, long applied) throws IOException {
-        if (entry.type() == EtcdLog.MEMBERSHIP) {
-            members.change(entry);
-        } else if (entry.type() != EtcdLog.COMMAND) {
-            throw new IOException("entry " + entry.index() + " of etcd's log is of the unknown type " + entry.type());
-        } else if (!entry.data().isEmpty()) {
-            oldKeys += EtcdCommands.changesOldKeys(entry) ? 1 : 0;
-            if (entry.index() > applied) {
-                EtcdCommands.of(entry).ifPresent(commands::add);
+        long membersAt = fromDatabase ? applied : snapshot.index();
+        log.read(Math.min(applied, snapshot.index()), entry -> {
+            if (entry.type() == EtcdLog.MEMBERSHIP) {
+                if (entry.index() > membersAt) {
+                    members.change(entry);
+                }
+            } else if (entry.type() != EtcdLog.COMMAND) {
+                throw new IOException("entry " + entry.index() + " of etcd's log has the unknown type " + entry.type());
+            } else if (entry.index() > snapshot.index() && EtcdCommands.changesOldKeys(entry)) {
+                oldKeys++;
             }
-        }
+        });
+    }
+
+    /** Whether the log ends before the database, which means that it is missing, truncated or an outdated copy. */
+    boolean isLogBehind() {
+        return log.memberId() == 0 || log.end() < applied;
     }
 
     /** The cluster's id; 0 if there is no log. */
@@ -130,14 +140,19 @@ final class EtcdSource implements AutoCloseable {
         return members.membership();
     }
 
-    /** Keys of the v2 API, which are not taken over; those that were deleted lately may count. */
+    /** Upper bound of the number of v2 keys, which are not migrated: each write since the last snapshot counts as a key. */
     long oldKeys() {
         return oldKeys;
     }
 
-    /** Changes in the log that the database does not have yet. */
-    int commandsBehind() {
-        return commands.size();
+    /** Requests that {@link #replayLog} has replayed. */
+    long replayed() {
+        return replayed;
+    }
+
+    /** How many of those failed a permission check. */
+    long denied() {
+        return denied;
     }
 
     /**
@@ -149,21 +164,39 @@ final class EtcdSource implements AutoCloseable {
         return new RestoredState(image, founders, 0, serverVersion).rows();
     }
 
-    /** Executes what stands in the log behind these rows; gives the newest revision. */
-    long complete(StorageBackend storage) {
+    /** Applies the requests that only the log has to a storage that holds {@link #rows}, and returns the resulting revision. */
+    long replayLog(StorageBackend storage) throws IOException {
+        requireUnmodified();
         ReplicatedState state = ReplicatedState.open(storage);
-        long index = state.applied().index();
+        long base = state.applied().index();
         long term = state.applied().term();
-        List<CommittedEntry> batch = new ArrayList<>();
-        for (Bytes command : commands) {
-            batch.add(new CommittedEntry.Command(++index, term, command));
-            if (batch.size() == BATCH_ENTRIES) {
-                state.apply(batch);
-                batch.clear();
+        BatchedReplay replay = new BatchedReplay(state, this::countDenied);
+        log.read(applied, entry -> {
+            if (entry.type() == EtcdLog.COMMAND) {
+                commands.of(entry)
+                        .ifPresent(
+                                command -> replay.accept(new CommittedEntry.Command(base + ++replayed, term, command)));
+            }
+        });
+        replay.flush();
+        return state.keys().currentRevision();
+    }
+
+    /** The lock does not cover the database: a starting etcd commits to it before it finds the log locked. */
+    private void requireUnmodified() throws IOException {
+        if (!Files.getLastModifiedTime(database).equals(databaseModified)) {
+            throw new ComponentException(
+                    database + " was modified during the migration; keep etcd from starting, and retry");
+        }
+    }
+
+    private void countDenied(Applied batch) {
+        for (Applied.Result<?> result : batch.results()) {
+            if (result.outcome() instanceof Outcome.Refused<?> refused
+                    && DENIALS.stream().anyMatch(refused.reason()::is)) {
+                denied++;
             }
         }
-        state.apply(batch);
-        return state.keys().currentRevision();
     }
 
     @Override

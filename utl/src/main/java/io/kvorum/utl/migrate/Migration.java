@@ -33,23 +33,34 @@ import java.util.Optional;
  *
  * @param files of this server
  * @param place where the data are
+ * @param withoutLog whether to proceed if the write-ahead log is missing or ends before the database
  */
-public record Migration(MemberFiles files, Place place) {
+public record Migration(MemberFiles files, Place place, boolean withoutLog) {
+    private static final String LOG_BEHIND =
+            "the write-ahead log is missing or outdated; writes that only the log had are lost";
+
+    /** A migration that requires the log. */
+    public Migration(MemberFiles files, Place place) {
+        this(files, place, false);
+    }
+
     /**
      * What came of it.
      *
      * @param fromLog changes that the log had and the database had not
+     * @param warnings reasons why acknowledged writes may be missing
      * @param oldKeys keys of the v2 API that stay behind
      */
-    public record Result(MemberId memberId, long clusterId, long revision, long fromLog, long oldKeys) {}
+    public record Result(
+            MemberId memberId, long clusterId, long revision, long fromLog, List<String> warnings, long oldKeys) {}
 
     /** Whether the data are etcd's. */
     public boolean isFromEtcd() throws IOException {
         return !Files.exists(place.directory().resolve("member").resolve("kvorum.identity"))
-                && EtcdSource.isIn(place.directory(), logOfEtcd());
+                && EtcdSource.isIn(place.directory(), logDirectory());
     }
 
-    private Path logOfEtcd() {
+    private Path logDirectory() {
         Path log = place.log();
         return log != null ? log : place.directory().resolve("member").resolve("wal");
     }
@@ -61,8 +72,10 @@ public record Migration(MemberFiles files, Place place) {
      * @param isNewCluster whether that was said, so that the member is not the one that it was
      */
     public Result fromEtcd(List<String> settings, boolean isNewCluster) throws IOException {
-        try (EtcdInUse use = EtcdInUse.require(place.directory(), logOfEtcd(), place.patience());
-                EtcdSource source = new EtcdSource(place.directory(), logOfEtcd())) {
+        requireLog(EtcdLogFiles.list(logDirectory()).isEmpty());
+        try (EtcdDirectoryLock lock = EtcdDirectoryLock.acquire(place.directory(), logDirectory(), place.patience());
+                EtcdSource source = new EtcdSource(place.directory(), lock)) {
+            requireLog(source.isLogBehind());
             Optional<KeptMember> kept = isNewCluster
                     ? Optional.empty()
                     : SoleMember.of(source.clusterId(), source.memberId(), source.members());
@@ -75,7 +88,11 @@ public record Migration(MemberFiles files, Place place) {
 
                 @Override
                 public void complete(StorageBackend storage, Membership founders) {
-                    revision[0] = source.complete(storage);
+                    try {
+                        revision[0] = source.replayLog(storage);
+                    } catch (IOException failure) {
+                        throw FileFailure.of(logDirectory(), failure);
+                    }
                 }
 
                 @Override
@@ -84,15 +101,21 @@ public record Migration(MemberFiles files, Place place) {
                 }
             });
             return new Result(
-                    made.memberId(), made.clusterId(), revision[0], source.commandsBehind(), source.oldKeys());
+                    made.memberId(),
+                    made.clusterId(),
+                    revision[0],
+                    source.replayed(),
+                    warnings(source),
+                    source.oldKeys());
         }
     }
 
     /** From one storage of this server to another, which the settings name. Blocks. */
     public Result toAnotherStorage(List<String> settings, boolean isNewCluster) {
-        try (Source source = Sources.open(place.directory(), place.log(), place.patience())) {
+        try (Source source = Sources.openWithUncommitted(place)) {
             ReplicatedState state = source.state();
             StoppedMember member = memberOf(source);
+            requireLog(source.isLogBehind());
             MemberIdentity identity = member.identity();
             Optional<KeptMember> kept = isNewCluster
                     ? Optional.empty()
@@ -121,7 +144,12 @@ public record Migration(MemberFiles files, Place place) {
                     }
                 });
                 return new Result(
-                        made.memberId(), made.clusterId(), state.keys().currentRevision(), 0, 0);
+                        made.memberId(),
+                        made.clusterId(),
+                        state.keys().currentRevision(),
+                        0,
+                        warnings(source, member),
+                        0);
             }
         }
     }
@@ -134,10 +162,11 @@ public record Migration(MemberFiles files, Place place) {
      * @param peerUrls of the member; empty for those that it had
      */
     public Result toEtcd(Path target, String name, List<String> peerUrls) throws IOException {
-        try (Source source = Sources.open(place.directory(), place.log(), place.patience());
+        try (Source source = Sources.openWithUncommitted(place);
                 NewDirectory made = new NewDirectory(target)) {
             ReplicatedState state = source.state();
             StoppedMember member = memberOf(source);
+            requireLog(source.isLogBehind());
             MemberIdentity identity = member.identity();
             KeptMember kept = SoleMember.of(
                             identity.clusterId(),
@@ -160,7 +189,40 @@ public record Migration(MemberFiles files, Place place) {
                 throw FileFailure.of(target, failure);
             }
             long oldKeys = countOldKeys(member.storage());
-            return new Result(kept.memberId(), kept.clusterId(), state.keys().currentRevision(), 0, oldKeys);
+            return new Result(
+                    kept.memberId(),
+                    kept.clusterId(),
+                    state.keys().currentRevision(),
+                    0,
+                    warnings(source, member),
+                    oldKeys);
+        }
+    }
+
+    private static List<String> warnings(EtcdSource source) {
+        if (source.isLogBehind()) {
+            return List.of(LOG_BEHIND);
+        }
+        return source.denied() == 0
+                ? List.of()
+                : List.of(source.denied() + " replayed requests were denied by the permission checks of etcd 3.7;"
+                        + " earlier releases allow some of them, such as nested transactions");
+    }
+
+    private static List<String> warnings(Source source, StoppedMember member) {
+        if (member.consensus().entryReader(0, entry -> {}).isEmpty()) {
+            return List.of(
+                    "the log of --consensus=" + member.identity().consensus() + " cannot be read offline, so"
+                            + " only the storage was migrated; unless the member was shut down cleanly, recent writes are missing");
+        }
+        return source.isLogBehind() ? List.of(LOG_BEHIND) : List.of();
+    }
+
+    private void requireLog(boolean isMissing) {
+        if (isMissing && !withoutLog) {
+            throw new ComponentException("the write-ahead log in " + logDirectory() + " is missing or ends before the"
+                    + " database, so recent writes would be lost. If the member ran with --wal-dir, pass the same"
+                    + " --wal-dir. If the log is lost, --without-log migrates the database alone");
         }
     }
 

@@ -33,6 +33,10 @@ public final class MoveData implements Action {
                 .with(Arrays.stream(NewMember.flags()).map(Flag::ours).toArray(Flag[]::new))
                 .with(Flag.string("wal-dir", "where the old member has its log, if not in its data directory")
                         .ours())
+                .with(Flag.bool(
+                                "without-log",
+                                "proceed if the write-ahead log is missing or outdated; recent writes may be lost")
+                        .ours())
                 .with(StorageVersion.FLAGS)
                 .runs(new Work(new MoveData()));
     }
@@ -51,7 +55,8 @@ public final class MoveData implements Action {
         NewMember made = NewMember.of(line, invocation);
         Path directory = invocation.file(line.words().get(0));
         Path log = line.text("wal-dir").isEmpty() ? null : invocation.file(line.text("wal-dir"));
-        Migration migration = new Migration(MemberFiles.ofServer(), new Place(directory, log, Work.patience(line)));
+        Migration migration = new Migration(
+                MemberFiles.ofServer(), new Place(directory, log, Work.patience(line)), line.isOn("without-log"));
         try {
             Migration.Result result;
             if (migration.isFromEtcd()) {
@@ -86,8 +91,9 @@ public final class MoveData implements Action {
                 .line("made " + directory + " for member " + result.memberId() + " of cluster "
                         + Long.toHexString(result.clusterId()) + " at revision " + result.revision());
         if (result.fromLog() > 0) {
-            invocation.out().line("with " + result.fromLog() + " requests from the log that the database had not yet");
+            invocation.out().line("replayed " + result.fromLog() + " requests from the write-ahead log");
         }
+        result.warnings().forEach(warning -> invocation.error().line("Warning: " + warning));
         if (result.oldKeys() > 0) {
             invocation
                     .out()

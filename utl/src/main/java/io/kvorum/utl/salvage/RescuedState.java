@@ -2,7 +2,6 @@ package io.kvorum.utl.salvage;
 
 import io.kvorum.ctl.command.Versions;
 import io.kvorum.spi.Bytes;
-import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
@@ -17,16 +16,15 @@ import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.schema.AppliedRow;
 import io.kvorum.state.schema.EngineRows;
+import io.kvorum.utl.member.BatchedReplay;
 import io.kvorum.utl.member.MemberFiles.FirstState;
 import io.kvorum.utl.member.MemberFiles.KeptMember;
 import io.kvorum.utl.member.StoppedMember;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The data of a new member, as a plan says: rows first, then the entries of the log that follow. */
 final class RescuedState implements FirstState {
-    private static final int BATCH_ENTRIES = 1000;
     private static final int BATCH_BYTES = 4 << 20;
     private static final List<Keyspace> USERS = List.of(EngineRows.USERS, EngineRows.V2_USERS);
 
@@ -190,17 +188,13 @@ final class RescuedState implements FirstState {
         if (plan.to() <= plan.from()) {
             return;
         }
-        List<CommittedEntry> batch = new ArrayList<>();
+        BatchedReplay replay = new BatchedReplay(state);
         log.read(member, plan.from(), entry -> {
             if (entry.index() <= plan.to()) {
-                batch.add(entry);
-                if (batch.size() == BATCH_ENTRIES) {
-                    state.apply(batch);
-                    batch.clear();
-                }
+                replay.accept(entry);
             }
         });
-        state.apply(batch);
+        replay.flush();
     }
 
     /** The newest revision, once the member is made. */

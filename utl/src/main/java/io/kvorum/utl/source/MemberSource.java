@@ -1,5 +1,6 @@
 package io.kvorum.utl.source;
 
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.EntryReader;
@@ -10,26 +11,30 @@ import io.kvorum.state.backup.FrozenState;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.etcdfile.EtcdFile;
 import io.kvorum.state.lease.LeaseTable;
+import io.kvorum.utl.member.BatchedReplay;
 import io.kvorum.utl.member.StoppedMember;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The data directory of a member that does not run. */
 final class MemberSource implements Source {
     private static final int ROWS_AT_ONCE = 10_000;
-    private static final int ENTRIES_AT_ONCE = 1_000;
 
     /** What snapshots of this release say of themselves. */
     private static final String STORAGE_VERSION = "3.7.0";
 
     private final StoppedMember member;
+    private final boolean withUncommitted;
     private final StateContext context = StateContext.alone();
     private @Nullable ReplicatedState state;
     private @Nullable FrozenState frozen;
 
-    MemberSource(StoppedMember member) {
+    private boolean logBehind;
+
+    /** @param withUncommitted whether to apply entries that are not known to be committed, even if there are other voters */
+    MemberSource(StoppedMember member, boolean withUncommitted) {
         this.member = member;
+        this.withUncommitted = withUncommitted;
     }
 
     /** The rows may lie behind the log: what a start would do with the rest of it is done here, in memory. */
@@ -46,30 +51,42 @@ final class MemberSource implements Source {
 
     private void applyRest(ReplicatedState rows) {
         AppliedState applied = rows.applied();
-        List<CommittedEntry> waiting = new ArrayList<>();
+        BatchedReplay replay = new BatchedReplay(rows);
+        // From the last applied entry on, which shows that the log reaches the storage
+        long[] last = {Math.max(0, applied.index() - 1)};
         EntryReader reader = member.consensus()
-                .entryReader(applied.index(), entry -> {
-                    waiting.add(entry);
-                    if (waiting.size() == ENTRIES_AT_ONCE) {
-                        apply(rows, waiting);
+                .entryReader(last[0], entry -> {
+                    if (entry.index() > applied.index()) {
+                        requireNext(Math.max(last[0], applied.index()), entry);
+                        replay.accept(entry);
                     }
+                    last[0] = entry.index();
                 })
                 .orElse(null);
         if (reader == null) {
             return;
         }
         member.readLog(reader);
-        if (applied.membership().voters().size() == 1) {
-            reader.end(); // Nobody else could have overruled them.
+        // No other voter could have overwritten the entries of a single one
+        if (withUncommitted || applied.membership().voters().size() == 1) {
+            reader.end();
         }
-        apply(rows, waiting);
+        replay.flush();
+        long end = Math.max(last[0], reader.committed());
+        logBehind = end == 0 || end < applied.index();
     }
 
-    private static void apply(ReplicatedState rows, List<CommittedEntry> entries) {
-        if (!entries.isEmpty()) {
-            rows.apply(entries);
-            entries.clear();
+    private static void requireNext(long last, CommittedEntry entry) {
+        if (entry.index() != last + 1) {
+            throw new ComponentException("entries " + (last + 1) + " to " + (entry.index() - 1) + " are neither in the"
+                    + " storage nor in the write-ahead log; 'kvorumutl salvage' recovers the remaining data");
         }
+    }
+
+    @Override
+    public boolean isLogBehind() {
+        state();
+        return logBehind;
     }
 
     private FrozenState frozen() {

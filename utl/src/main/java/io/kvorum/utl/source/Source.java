@@ -25,6 +25,11 @@ public interface Source extends AutoCloseable {
     @Nullable
     StoppedMember member();
 
+    /** Whether a member's write-ahead log is missing or ends before its storage, so that {@link #state} may lack recent writes. */
+    default boolean isLogBehind() {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -28,13 +28,27 @@ public final class Sources {
      * @throws ComponentException with a sentence if it is none of these
      */
     public static Source open(Path path, @Nullable Path log, Duration patience) {
+        return open(path, log, patience, false);
+    }
+
+    /**
+     * The same, with the log entries that the member has not recorded as committed. Some may have been acknowledged, so a cluster that is
+     * founded on this member's data needs them.
+     */
+    public static Source openWithUncommitted(Place place) {
+        return open(place.directory(), place.log(), place.patience(), true);
+    }
+
+    private static Source open(Path path, @Nullable Path log, Duration patience, boolean withUncommitted) {
         Path directory = directoryOf(path);
         if (isMember(directory)) {
-            return new MemberSource(MemberFiles.ofServer().open(new Place(directory, log, patience), Access.READ));
+            return new MemberSource(
+                    MemberFiles.ofServer().open(new Place(directory, log, patience), Access.READ), withUncommitted);
         }
         if (Files.isDirectory(path) && !isDatabase(path.resolve(DATABASE))) {
             // Only the server can say what is wrong with it.
-            return new MemberSource(MemberFiles.ofServer().open(new Place(path, log, patience), Access.READ));
+            return new MemberSource(
+                    MemberFiles.ofServer().open(new Place(path, log, patience), Access.READ), withUncommitted);
         }
         try {
             return new FileSource(SnapshotFile.open(Files.isDirectory(path) ? path.resolve(DATABASE) : path));

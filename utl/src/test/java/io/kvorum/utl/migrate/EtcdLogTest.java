@@ -9,8 +9,12 @@ import io.kvorum.utl.migrate.EtcdLog.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,18 +37,18 @@ final class EtcdLogTest {
     void idsAndEntriesBehindTheDatabaseAreRead() throws IOException {
         entries(1, 1, 5);
         write(log.build());
-        EtcdLog read = EtcdLog.read(directory, 3);
+        EtcdLog read = scan();
         assertThat(read.memberId()).isEqualTo(7);
         assertThat(read.clusterId()).isEqualTo(9);
-        assertThat(read.entries()).extracting(Entry::index).containsExactly(4L, 5L);
-        assertThat(read.entries().get(0).data()).isEqualTo(ByteString.copyFromUtf8("entry 4"));
+        assertThat(read(3)).extracting(Entry::index).containsExactly(4L, 5L);
+        assertThat(read(3).get(0).data()).isEqualTo(ByteString.copyFromUtf8("entry 4"));
     }
 
     @Test
     void whatEtcdWroteIsReadAndWrittenAlike() throws IOException {
         byte[] bytes = HexFormat.of().parseHex(WRITTEN_BY_ETCD);
         write(Arrays.copyOf(bytes, bytes.length + 1024));
-        EtcdLog read = EtcdLog.read(directory, 0);
+        EtcdLog read = scan();
         assertThat(Long.toHexString(read.memberId())).isEqualTo("8e9e05c52164694d");
         assertThat(Long.toHexString(read.clusterId())).isEqualTo("cdf818194e3a8c32");
         byte[] same = new EtcdLogFiles.Builder()
@@ -66,7 +70,7 @@ final class EtcdLogTest {
         entries(1, 1, 5);
         entries(2, 3, 3);
         write(log.build());
-        assertThat(EtcdLog.read(directory, 0).entries()).extracting(Entry::term).containsExactly(1L, 1L, 2L);
+        assertThat(read(0)).extracting(Entry::term).containsExactly(1L, 1L, 2L);
     }
 
     @Test
@@ -77,7 +81,7 @@ final class EtcdLogTest {
         byte[] torn = Arrays.copyOf(log.build(), log.build().length);
         Arrays.fill(torn, whole.length + 2048, torn.length, (byte) 0);
         write(torn);
-        assertThat(EtcdLog.read(directory, 0).entries()).hasSize(2);
+        assertThat(read(0)).hasSize(2);
     }
 
     @Test
@@ -86,26 +90,68 @@ final class EtcdLogTest {
         byte[] damaged = log.build();
         damaged[damaged.length - 20] ^= 1;
         write(damaged);
-        assertThatThrownBy(() -> EtcdLog.read(directory, 0))
+        assertThatThrownBy(this::scan)
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContainingAll(FIRST, "position");
     }
 
     @Test
-    void aLogThatBeginsBehindTheDatabaseIsRefused() throws IOException {
+    void aLogCoversOnlyTheEntriesAfterItsLastGap() throws IOException {
+        entries(1, 1, 2);
         entries(1, 5, 6);
         write(log.build());
-        assertThatThrownBy(() -> EtcdLog.read(directory, 3))
-                .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("begins with entry 5");
-        assertThat(EtcdLog.read(directory, 4).entries()).hasSize(2);
+        assertThat(scan().hasAllAfter(3)).isFalse();
+        assertThat(scan().hasAllAfter(4)).isTrue();
+    }
+
+    @Test
+    void aSnapshotFromTheLeaderIsAGapEvenWithoutLaterEntries() throws IOException {
+        entries(1, 1, 2);
+        log.add(EtcdLogFiles.HARD_STATE, new Fields.Builder().number(3, 9).build());
+        write(log.build());
+        assertThat(scan().hasAllAfter(2)).isFalse();
+        assertThat(scan().hasAllAfter(9)).isTrue();
+    }
+
+    @Test
+    void streamingYieldsTheSameEntriesAsOverwritingAList() throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Entry> expected = new ArrayList<>();
+        for (long term = 1; term <= 100; term++) {
+            int kept = Math.max(0, expected.size() - random.nextInt(6));
+            expected.subList(kept, expected.size()).clear();
+            for (long index = kept + 1L, last = index + random.nextInt(6); index <= last; index++) {
+                entries(term, index, index);
+                expected.add(new Entry(index, term, EtcdLog.COMMAND, ByteString.copyFromUtf8("entry " + index)));
+            }
+            write(log.build());
+            assertThat(read(0)).as("term %d", term).isEqualTo(expected);
+        }
     }
 
     @Test
     void aMissingFileIsNamed() throws IOException {
         write(log.build());
         Files.write(directory.resolve("0000000000000002-0000000000000009.wal"), log.build());
-        assertThatThrownBy(() -> EtcdLog.read(directory, 0)).hasMessageContaining("missing between");
+        assertThatThrownBy(this::scan).hasMessageContaining("missing between");
+    }
+
+    private EtcdLog scan() throws IOException {
+        try (EtcdDirectoryLock lock = lock()) {
+            return EtcdLog.scan(lock);
+        }
+    }
+
+    private List<Entry> read(long after) throws IOException {
+        List<Entry> entries = new ArrayList<>();
+        try (EtcdDirectoryLock lock = lock()) {
+            EtcdLog.scan(lock).read(after, entries::add);
+        }
+        return entries;
+    }
+
+    private EtcdDirectoryLock lock() throws IOException {
+        return EtcdDirectoryLock.acquire(directory, directory, Duration.ofSeconds(10));
     }
 
     private void write(byte[] file) throws IOException {

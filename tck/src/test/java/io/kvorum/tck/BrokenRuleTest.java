@@ -9,8 +9,8 @@ import org.opentest4j.TestAbortedException;
 final class BrokenRuleTest {
     private static final String STO2 =
             "STO-2 does not hold: After a crash, the state is that after some batch, at or after the"
-                    + " last completed flush.\nComplete the stage of flush() when every batch before it is synced, and read what is on disk"
-                    + " in create().";
+                    + " last completed flush.\nComplete the stage returned by flush() only when all earlier batches"
+                    + " are synced, and recover from disk in create().";
 
     @Test
     void aFailureBeginsWithItsRuleAndWhatToDo() {

@@ -124,7 +124,7 @@ public abstract class ClientTransportContract {
     }
 
     private String read(TransportClient client) {
-        return assertTimeoutPreemptively(patience(), client::read, "the server says nothing");
+        return assertTimeoutPreemptively(patience(), client::read, "timed out waiting for a response from the server");
     }
 
     private Duration patience() {
@@ -133,7 +133,7 @@ public abstract class ClientTransportContract {
 
     private <T> T next(BlockingQueue<T> queue) throws InterruptedException {
         T next = queue.poll(patienceSeconds(), TimeUnit.SECONDS);
-        assertThat(next).as("what reaches the service").isNotNull();
+        assertThat(next).as("the request that reaches the service").isNotNull();
         return next;
     }
 
@@ -204,12 +204,14 @@ public abstract class ClientTransportContract {
         assertThat(context.cancelled()).isFalse();
         client.close();
         assertThat(told.await(patienceSeconds(), TimeUnit.SECONDS))
-                .as("the service is told")
+                .as("the service is notified of the cancellation")
                 .isTrue();
         assertThat(context.cancelled()).isTrue();
         CountDownLatch late = new CountDownLatch(1);
         context.onCancel(late::countDown);
-        assertThat(late.getCount()).as("an action that comes late runs at once").isZero();
+        assertThat(late.getCount())
+                .as("an action registered after the cancellation runs immediately")
+                .isZero();
         next(held).complete(ScriptedServices.found("k", "too-late"));
         assertServed(node);
     }
@@ -283,7 +285,9 @@ public abstract class ClientTransportContract {
         // Without a signal for a second the stream counts as full; if it only was slow, it has less to read later.
         while (slowWatch.send(ScriptedWatch.change("k", taken + padding), 1)) {
             taken++;
-            assertThat(taken).as("what is kept for a client that reads nothing").isLessThan(4 * 64);
+            assertThat(taken)
+                    .as("data buffered for a client that does not read")
+                    .isLessThan(4 * 64);
         }
         TransportClient fast = client(node);
         fast.watch("k");
@@ -337,8 +341,10 @@ public abstract class ClientTransportContract {
         Reply<RangeAnswer> reply = next(held);
         String large = "x".repeat(LARGE);
         assertTimeoutPreemptively(
-                patience(), () -> reply.complete(ScriptedServices.found("k", large)), "the thread that answers waits");
-        assertThat(read(client).equals(large)).as("the answer is whole").isTrue();
+                patience(),
+                () -> reply.complete(ScriptedServices.found("k", large)),
+                "the thread that completes the response is blocked");
+        assertThat(read(client).equals(large)).as("the response is complete").isTrue();
     }
 
     @Test
@@ -384,8 +390,8 @@ public abstract class ClientTransportContract {
         node.services().onRange((request, newReply) -> newReply.complete(ScriptedServices.found("k", "new")));
         CompletableFuture<Void> drained =
                 CompletableFuture.runAsync(() -> node.transport().drain(LONG));
-        await(() -> !takesCalls(url), "the end of new calls");
-        assertThat(drained).as("a call is under way").isNotDone();
+        await(() -> !takesCalls(url), "new calls to be rejected");
+        assertThat(drained).as("a call is still in progress").isNotDone();
         reply.complete(ScriptedServices.found("k", "in-time"));
         assertThat(read(client)).isEqualTo("in-time");
         drained.get(patienceSeconds(), TimeUnit.SECONDS);
@@ -490,7 +496,9 @@ public abstract class ClientTransportContract {
         node.memory().give(node.memory().bytesMax());
         TransportClient client = client(node);
         client.put("k", value);
-        assertThat(read(client)).as("when there is room again").isNotNull();
+        assertThat(read(client))
+                .as("the response once memory is available again")
+                .isNotNull();
     }
 
     @Test
@@ -505,8 +513,8 @@ public abstract class ClientTransportContract {
         TransportClient client = client(node);
         client.get("k");
         assertThat(read(client)).isEqualTo("v");
-        assertThat(lent.get()).as("taken of the clients' memory").isGreaterThanOrEqualTo(LARGE);
-        await(() -> node.memory().taken() == 0, "the memory of an answered call");
+        assertThat(lent.get()).as("client memory in use").isGreaterThanOrEqualTo(LARGE);
+        await(() -> node.memory().taken() == 0, "the memory of a completed call to be released");
     }
 
     @Test
@@ -517,9 +525,11 @@ public abstract class ClientTransportContract {
         RequestContext context = next(node.services().contexts());
         assertThat(context.memory().take(LARGE)).isTrue();
         client.close();
-        await(() -> node.memory().taken() == 0, "the memory of an aborted call");
+        await(() -> node.memory().taken() == 0, "the memory of an aborted call to be released");
         next(held).complete(ScriptedServices.found("k", "too-late"));
-        assertThat(context.memory().take(LARGE)).as("after the end").isFalse();
+        assertThat(context.memory().take(LARGE))
+                .as("taking memory after the call has ended")
+                .isFalse();
         assertThat(node.memory().taken()).isZero();
     }
 

@@ -50,7 +50,7 @@ public final class ScriptedWatch implements WatchStream {
     /** Sends an answer; waits for the ready signal if there is no room, as there may be none before the stream has begun. */
     public void send(WatchAnswer answer) throws InterruptedException {
         if (!send(answer, SIGNAL_SECONDS)) {
-            throw new AssertionError("no ready signal after a refused offer");
+            throw new AssertionError("no ready signal after a rejected offer");
         }
     }
 

@@ -21,7 +21,7 @@ public interface TransportClient extends AutoCloseable {
 
     /** Asks for the changes of one key from now on. A client that watches is asked for nothing else. */
     default void watch(String key) throws IOException {
-        Assumptions.abort("this client watches nothing");
+        Assumptions.abort("this client does not support watches");
     }
 
     /**
@@ -36,17 +36,17 @@ public interface TransportClient extends AutoCloseable {
 
     /** Gives all requests up that have no answer, and keeps the connection. */
     default void cancel() throws IOException {
-        Assumptions.abort("this client gives nothing up but its connection");
+        Assumptions.abort("this client can cancel a request only by closing its connection");
     }
 
     /** Requests from now on name their sender by this token. */
     default void useToken(String token) throws IOException {
-        Assumptions.abort("this client has no tokens");
+        Assumptions.abort("this client does not support tokens");
     }
 
     /** Requests from now on have so much time. */
     default void useTimeout(Duration timeout) throws IOException {
-        Assumptions.abort("this client has no deadlines");
+        Assumptions.abort("this client does not support deadlines");
     }
 
     /** Hangs up without a word, whatever is under way. Any thread; may be repeated. */

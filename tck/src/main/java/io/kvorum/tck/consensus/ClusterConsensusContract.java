@@ -133,7 +133,7 @@ public abstract class ClusterConsensusContract extends ClusterMembershipContract
             cluster.await(
                     () -> cluster.members().stream()
                             .anyMatch(member -> member.machine().commands().contains(command)),
-                    "for the first one to apply " + command.toUtf8());
+                    "for the first member to apply " + command.toUtf8());
             cluster.members().forEach(member -> member.crash(CrashLoss.ALL_UNSYNCED));
             cluster.members().forEach(ClusterMember::restart);
         }
@@ -178,15 +178,15 @@ public abstract class ClusterConsensusContract extends ClusterMembershipContract
         long written = successor.machine().applied().index();
         CompletableFuture<Long> during = old.consensus().readIndex().toCompletableFuture();
         old.runtime().resume();
-        cluster.await(before, "for the read from before");
-        cluster.await(during, "for the read during the sleep");
+        cluster.await(before, "for the read issued before the pause");
+        cluster.await(during, "for the read issued during the pause");
         assertThat(during.isCompletedExceptionally() || during.join() >= written)
                 .isTrue();
     }
 
     @Test
     void required_leaderStatus_aQuorumCountsFromWhenItWasAsked() {
-        assumeTrue(needsMajority(), "there are no quorums");
+        assumeTrue(needsMajority(), "the algorithm does not use quorums");
         cluster.found(3);
         ClusterMember old = cluster.awaitLeader();
         cluster.runFor(Duration.ofSeconds(2));
@@ -237,7 +237,7 @@ public abstract class ClusterConsensusContract extends ClusterMembershipContract
         ClusterMember leader = cluster.awaitLeader();
         ClusterMember follower = cluster.otherThan(leader);
         follower.propose(DurableMachine.OF_NO_MEMBER);
-        cluster.await(follower.consensus().readIndex().toCompletableFuture(), "for a message that left later");
+        cluster.await(follower.consensus().readIndex().toCompletableFuture(), "for a message that was sent later");
         follower.propose("of a member");
         cluster.awaitCommands(1, leader, follower);
         assertThat(leader.machine().commands()).containsExactly(Slices.utf8("of a member"));
@@ -245,7 +245,7 @@ public abstract class ClusterConsensusContract extends ClusterMembershipContract
 
     @Test
     void required_con12_nobodyReliesOnAMemberThatHasNotSaidSo() {
-        assumeTrue(needsMajority(), "nobody relies on a member");
+        assumeTrue(needsMajority(), "the algorithm does not rely on a majority");
         Bootstrap founding = cluster.prepare(3);
         List<ClusterMember> others = cluster.members().subList(1, 3);
         for (ClusterMember other : others) {
@@ -281,11 +281,11 @@ public abstract class ClusterConsensusContract extends ClusterMembershipContract
         ClusterMember heir = cluster.otherThan(old);
         CompletableFuture<Void> transfer =
                 old.consensus().transferLeadership(heir.id()).toCompletableFuture();
-        cluster.await(transfer, "for the hand-over");
+        cluster.await(transfer, "for the leadership transfer");
         assertThat(transfer).isCompleted();
-        cluster.await(heir::leads, "for the heir to lead");
+        cluster.await(heir::leads, "for the transfer target to become the leader");
         assertThat(old.consensus().transferLeadership(old.id()).toCompletableFuture())
-                .satisfies(refused -> cluster.await(refused, "for a refusal"))
+                .satisfies(refused -> cluster.await(refused, "for a rejection"))
                 .isCompletedExceptionally();
     }
 
@@ -376,7 +376,7 @@ public abstract class ClusterConsensusContract extends ClusterMembershipContract
         cluster.await(
                 () -> away.machine().commandCount() == 151
                         || !away.failures("afterwards").isEmpty(),
-                "for more");
+                "for the next command to be applied or to fail");
         cluster.awaitAgreement();
         noRuleWasBroken();
     }

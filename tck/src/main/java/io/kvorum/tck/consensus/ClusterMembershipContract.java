@@ -43,7 +43,8 @@ abstract class ClusterMembershipContract {
         second.start(new Bootstrap.Join(first.machine().applied().membership()));
         cluster.awaitAgreement();
         cluster.await(
-                () -> second.consensus().status().role() == ConsensusStatus.Role.LEARNER, "for the learner to say so");
+                () -> second.consensus().status().role() == ConsensusStatus.Role.LEARNER,
+                "for the new member to report that it is a learner");
         change(first, new MembershipChange.Promote(second.id()), "promote");
         ClusterMember third = cluster.newMember(3);
         change(first, new MembershipChange.Add(third.member(false)), "voter");
@@ -84,7 +85,7 @@ abstract class ClusterMembershipContract {
             cluster.awaitAgreement();
             cluster.await(successor.consensus().transferLeadership(promoted.id()), "for the leadership transfer");
         }
-        cluster.await(promoted::leads, "for the promoted member to lead");
+        cluster.await(promoted::leads, "for the promoted member to become the leader");
         promoted.propose("after the failover");
         cluster.awaitCommands(2, promoted, lagging);
     }
@@ -116,7 +117,7 @@ abstract class ClusterMembershipContract {
                         new MembershipChange.Add(cluster.newMember(4).member(false)),
                         Slices.utf8("second"),
                         failures::add);
-        cluster.await(() -> !failures.isEmpty(), "for the second change to be refused");
+        cluster.await(() -> !failures.isEmpty(), "for the second change to be rejected");
         assertThat(failures).singleElement().isInstanceOf(ProposalFailure.Dropped.class);
     }
 
@@ -157,12 +158,14 @@ abstract class ClusterMembershipContract {
         ClusterMember follower = cluster.otherThan(leader);
         change(leader, new MembershipChange.Remove(follower.id()), "remove a follower");
         leader.propose("without it");
-        cluster.await(() -> leader.machine().commandCount() == 1, "for a command without it");
+        cluster.await(() -> leader.machine().commandCount() == 1, "for a command without the removed follower");
         cluster.await(
                 () -> follower.machine().applied().membership().removed().contains(follower.id()),
                 "for the member to learn that it was removed");
         cluster.runFor(Duration.ofSeconds(10));
-        assertThat(leader.leads()).as("the removed member disturbs nobody").isTrue();
+        assertThat(leader.leads())
+                .as("the removed member must not disrupt the cluster")
+                .isTrue();
     }
 
     @Test
@@ -206,7 +209,7 @@ abstract class ClusterMembershipContract {
         // Every member that it knows has been removed
         away.restart();
         present.propose("for all");
-        cluster.await(() -> away.machine().commandCount() == 1, "for the one who slept");
+        cluster.await(() -> away.machine().commandCount() == 1, "for the member that was down to catch up");
     }
 
     @Test
@@ -218,13 +221,13 @@ abstract class ClusterMembershipContract {
         cluster.members().forEach(member -> member.crash(CrashLoss.RANDOM));
         ClusterMember survivor = cluster.members().get(2);
         survivor.start(new Bootstrap.ForceNew());
-        cluster.await(survivor::leads, "for the survivor to lead");
+        cluster.await(survivor::leads, "for the survivor to become the leader");
         survivor.propose("alone");
         cluster.awaitCommands(31, survivor);
         assertThat(survivor.machine().applied().membership().voters()).containsExactly(survivor.id());
         survivor.crash(CrashLoss.ALL_UNSYNCED);
         survivor.restart();
-        cluster.await(survivor::leads, "for the survivor to lead again");
+        cluster.await(survivor::leads, "for the survivor to become the leader again");
     }
 
     /** Requests a change at a member, and waits until that member has applied it. */

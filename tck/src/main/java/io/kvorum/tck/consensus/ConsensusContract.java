@@ -74,7 +74,7 @@ public abstract class ConsensusContract extends SingleVoterContract {
             member.applyCommands("command", 8, 50);
         } catch (SimulatedCrash | AssertionError crashed) {
             assertThat(member.isAlive())
-                    .as("only a crash may end the first life: %s", crashed)
+                    .as("only a crash may end the first run: %s", crashed)
                     .isFalse();
         }
         long steps = member.disk().steps();

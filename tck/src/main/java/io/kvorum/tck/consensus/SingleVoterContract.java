@@ -137,7 +137,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con2_afterARestartEachEntryComesOnceBehindWhatIsApplied() {
-        assumeTrue(durable(factory), "the algorithm keeps nothing over a restart");
+        assumeTrue(durable(factory), "the algorithm keeps no state across a restart");
         member.startNew();
         List<Bytes> commands = new ArrayList<>(member.applyCommands("first", 60, 10));
         List<CommittedEntry> before = List.copyOf(member.machine().entries());
@@ -166,7 +166,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con2_aCleanStopAndARestartLoseNothing() {
-        assumeTrue(durable(factory), "the algorithm keeps nothing over a restart");
+        assumeTrue(durable(factory), "the algorithm keeps no state across a restart");
         member.startNew();
         List<Bytes> commands = member.applyCommands("command", 30, 100);
         long term = member.consensus().status().term();
@@ -181,7 +181,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con2_forceNewKeepsWhatWasCommitted() {
-        assumeTrue(durable(factory), "the algorithm keeps nothing over a restart");
+        assumeTrue(durable(factory), "the algorithm keeps no state across a restart");
         member.startNew();
         List<Bytes> commands = member.applyCommands("command", 30, 100);
         member.crash(CrashLoss.ALL_UNSYNCED);
@@ -283,7 +283,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con6_theLogKeepsWhatTheMachineHasNotMadeDurable() {
-        assumeTrue(durable(factory), "the algorithm keeps nothing over a restart");
+        assumeTrue(durable(factory), "the algorithm keeps no state across a restart");
         long durable = 100;
         member.start(new Bootstrap.New(SingleMember.ALONE), AppliedState.NONE, durable);
         member.awaitLeading();
@@ -299,7 +299,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con6_aReleasedLogRestartsBehindTheDurableIndex() {
-        assumeTrue(durable(factory), "the algorithm keeps nothing over a restart");
+        assumeTrue(durable(factory), "the algorithm keeps no state across a restart");
         member.startNew();
         member.applyCommands("command", 3_000, 300);
         member.settle();
@@ -333,7 +333,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con12_othersMayRelyOnTheMemberBeforeItsFirstEntryIsApplied() {
-        assumeTrue(durable(factory), "the algorithm keeps nothing over a restart");
+        assumeTrue(durable(factory), "the algorithm keeps no state across a restart");
         List<Integer> appliedBefore = new CopyOnWriteArrayList<>();
         member.onPromise(() -> appliedBefore.add(member.machine().entries().size()));
         member.startNew();
@@ -342,7 +342,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con12_aMemberThatHasPromisedDoesNotStartWithoutItsLog() {
-        assumeTrue(durable(factory), "the algorithm keeps nothing over a restart");
+        assumeTrue(durable(factory), "the algorithm keeps no state across a restart");
         member.havePromised();
         assertThatThrownBy(() -> member.start(new Bootstrap.New(SingleMember.ALONE), AppliedState.NONE, Long.MAX_VALUE))
                 .isInstanceOf(ComponentException.class);

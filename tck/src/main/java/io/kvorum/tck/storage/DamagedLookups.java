@@ -32,7 +32,7 @@ final class DamagedLookups {
             StorageWorkload.fill(session, model, ROWS);
             session.flush();
             session.crash();
-            assumeTrue(contract.damage(session.directory()), "the part offers no way to damage a row");
+            assumeTrue(contract.damage(session.directory()), "the test class provides no way to damage a row");
             try {
                 session.open(StorageSession.KEYSPACES);
                 lookup.accept(session.backend(), model.rows());

@@ -152,7 +152,7 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
 
     @Test
     void required_sto1_aKilledProcessLeavesAllKeyspacesAfterTheSameBatch() {
-        assumeTrue(outlivesItsProcess(), "the backend ends with its process");
+        assumeTrue(outlivesItsProcess(), "the backend's data does not outlive its process");
         try (StorageSession session = new StorageSession(this)) {
             for (int kill = 0; kill < KILLS; kill++) {
                 session.backend().close();
@@ -160,7 +160,7 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
                         KilledProcess.kill((double) kill / KILLS, KilledStorageWriter.class, this, session.directory());
                 session.open(StorageSession.KEYSPACES);
                 assertThat(NumberedBatches.last(session.rows()))
-                        .as("the last batch that is there after kill %d", kill)
+                        .as("the last batch recovered after kill %d", kill)
                         .isGreaterThanOrEqualTo(flushed);
             }
         }
@@ -430,13 +430,13 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             StorageWorkload.fill(session, model, 300);
             session.flush();
             session.crash();
-            assumeTrue(damage(session.directory()), "the part offers no way to damage a row");
+            assumeTrue(damage(session.directory()), "the test class provides no way to damage a row");
             assertThatThrownBy(() -> {
                         session.open(StorageSession.KEYSPACES);
                         assertThat(session.rows())
                                 .as("rows of a damaged backend")
                                 .isEqualTo(model.rows());
-                        throw new AssertionError("the damage was not noticed");
+                        throw new AssertionError("the corruption was not detected");
                     })
                     .isInstanceOf(StorageCorruptionException.class);
         }
@@ -454,7 +454,7 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             session.put(StorageSession.SMALL, Bytes.utf8("a"), Bytes.utf8("1"));
             session.flush();
             StorageBackend backend = session.backend();
-            assumeTrue(failNextWrite(), "the part offers no way to make a write fail");
+            assumeTrue(failNextWrite(), "the test class provides no way to make a write fail");
             assertThatThrownBy(() -> {
                         session.put(StorageSession.SMALL, Bytes.utf8("b"), Bytes.utf8("2"));
                         session.flush();
@@ -496,7 +496,7 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
 
     @Test
     void required_sto10_spaceOfDeletedRowsComesBack() {
-        assumeTrue(givesSpaceBack(), "the backend has no space to give back");
+        assumeTrue(givesSpaceBack(), "the backend does not reclaim space");
         try (StorageSession session = new StorageSession(this)) {
             StorageModel model = new StorageModel();
             List<Bytes> keys = new ArrayList<>();

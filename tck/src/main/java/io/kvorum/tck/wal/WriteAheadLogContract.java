@@ -215,7 +215,7 @@ public abstract class WriteAheadLogContract {
 
     @Test
     void required_wal2_whatAKilledProcessSyncedIsThere() {
-        assumeTrue(outlivesItsProcess(), "the log ends with its process");
+        assumeTrue(outlivesItsProcess(), "the log's data does not outlive its process");
         for (int kill = 0; kill < KILLS; kill++) {
             long synced = KilledProcess.kill((double) kill / KILLS, KilledLogWriter.class, this, session.directory());
             List<WalRecord> replayed = session.openAfterCrash();
@@ -330,7 +330,7 @@ public abstract class WriteAheadLogContract {
             assertThat(session.read(from, 5, Long.MAX_VALUE))
                     .isEqualTo(appended.subList(from - 1, Math.min(400, from + 4)));
             assertThat(session.read(from, 1, 1))
-                    .as("one record may exceed the bytes")
+                    .as("a single record may exceed the byte limit")
                     .hasSize(1);
             long bytes = appended.get(from - 1).payload().length();
             List<WalRecord> bounded = session.read(from, Integer.MAX_VALUE, bytes * 3);
@@ -352,7 +352,7 @@ public abstract class WriteAheadLogContract {
         session.log().sync();
         session.appendMany(1, 100);
         session.crash();
-        assumeTrue(tearTail(session.directory()), "the part offers no way to tear a tail");
+        assumeTrue(tearTail(session.directory()), "the test class provides no way to simulate a torn write");
         assertThat(session.openAfterCrash()).isEqualTo(synced);
         assertThat(session.log().append((byte) 1, Bytes.utf8("next"))).isEqualTo(11);
         session.log().sync();
@@ -368,7 +368,7 @@ public abstract class WriteAheadLogContract {
         session.appendMany(30, 100);
         session.log().sync();
         session.crash();
-        assumeTrue(damageSynced(session.directory()), "the part offers no way to damage a record");
+        assumeTrue(damageSynced(session.directory()), "the test class provides no way to damage a record");
         assertThatThrownBy(() -> session.openAfterCrash())
                 .isInstanceOf(WalCorruptionException.class)
                 .hasMessageMatching("(?s).*/.*\\d.*");
@@ -426,7 +426,7 @@ public abstract class WriteAheadLogContract {
         session.appendMany(5, 100);
         log.sync();
         session.appendMany(5, 100);
-        assumeTrue(failNextSync(), "the part offers no way to make a sync fail");
+        assumeTrue(failNextSync(), "the test class provides no way to make a sync fail");
         assertThatThrownBy(log::sync).isInstanceOf(WalFailedException.class);
         assertThat(log.durableLsn()).isEqualTo(5);
         assertThatThrownBy(log::sync).isInstanceOf(WalFailedException.class);
@@ -438,7 +438,7 @@ public abstract class WriteAheadLogContract {
     void required_wal7_afterAFailedAppendTheInstanceRefusesEverything() {
         WriteAheadLog log = session.open();
         session.appendMany(5, 100);
-        assumeTrue(failNextAppend(), "the part offers no way to make an append fail");
+        assumeTrue(failNextAppend(), "the test class provides no way to make an append fail");
         assertThatThrownBy(() -> log.append((byte) 1, Bytes.utf8("x"))).isInstanceOf(WalFailedException.class);
         assertThatThrownBy(() -> log.append((byte) 1, Bytes.utf8("x"))).isInstanceOf(WalFailedException.class);
         assertThatThrownBy(log::sync).isInstanceOf(WalFailedException.class);
@@ -458,9 +458,11 @@ public abstract class WriteAheadLogContract {
         SpaceWatch space = new SpaceWatch();
         log.onSpace(space);
         List<WalRecord> before = session.appendMany(20, 100);
-        assumeTrue(exhaustSpace(), "the part offers no way to take space away");
+        assumeTrue(exhaustSpace(), "the test class provides no way to exhaust disk space");
         int taken = appendUntilFull(log, space);
-        assertThat(taken).as("appends between the announcement and the end").isPositive();
+        assertThat(taken)
+                .as("appends accepted between the low-space notification and a full log")
+                .isPositive();
         long last = log.appendedLsn();
         assertThat(log.sync()).isEqualTo(last);
         assertThat(session.read(1, 20, Long.MAX_VALUE)).isEqualTo(before);
@@ -483,7 +485,9 @@ public abstract class WriteAheadLogContract {
                 log.append((byte) 1, kilobyte);
                 afterAnnouncement += announced ? 1 : 0;
             } catch (WalFullException full) {
-                assertThat(space.state()).as("announced before it was full").isEqualTo(SpaceState.LOW);
+                assertThat(space.state())
+                        .as("low space is reported before the log is full")
+                        .isEqualTo(SpaceState.LOW);
                 return afterAnnouncement;
             }
             if (i == 5_000) {
@@ -513,7 +517,7 @@ public abstract class WriteAheadLogContract {
     @Test
     void required_wal9_readBelowTheFirstRecordIsRefused() {
         long bytes = bytesUntilReleased();
-        assumeTrue(bytes > 0, "the part does not say when space comes back");
+        assumeTrue(bytes > 0, "the log does not report when space is available again");
         WriteAheadLog log = session.open();
         session.appendMany((int) Math.min(100_000, bytes / 1_000 + 2), 1_000);
         log.sync();
@@ -545,7 +549,7 @@ public abstract class WriteAheadLogContract {
     void required_wal10_aLargerRecordIsRefusedWhole() {
         WriteAheadLog log = session.open();
         long limit = log.limits().recordBytesMax();
-        assumeTrue(limit <= 256 * 1024 * 1024, "the limit is too large to try");
+        assumeTrue(limit <= 256 * 1024 * 1024, "the limit is too large to test");
         session.appendMany(1, 10);
         Bytes half = Bytes.wrap(new byte[(int) (limit / 2) + 1]);
         assertThatThrownBy(() -> log.append((byte) 1, half, half)).isInstanceOf(IllegalArgumentException.class);

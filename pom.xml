@@ -106,7 +106,7 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <asm.version>9.11.1</asm.version>
     <ratis.version>3.2.2</ratis.version>
-    <postgresql.version>42.7.11</postgresql.version>
+    <postgresql.version>42.7.12</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
     <gson.version>2.15.0</gson.version>
     <jline.version>3.30.6</jline.version>

@@ -33,7 +33,7 @@ final class EntryCodec {
     static List<JournalEntry> decode(Bytes content) {
         ByteBuffer in = ByteBuffer.wrap(content.toByteArray());
         if (in.remaining() < CHECKSUM_BYTES || in.getInt() != checksum(in.array())) {
-            throw new IllegalArgumentException("the checksum is wrong");
+            throw new IllegalArgumentException("checksum mismatch");
         }
         List<JournalEntry> entries = new ArrayList<>();
         try {
@@ -46,7 +46,7 @@ final class EntryCodec {
                 in.position(in.position() + length);
             }
         } catch (BufferUnderflowException | IndexOutOfBoundsException tooShort) {
-            throw new IllegalArgumentException("it ends within an entry", tooShort);
+            throw new IllegalArgumentException("truncated entry", tooShort);
         }
         return entries;
     }
@@ -57,7 +57,7 @@ final class EntryCodec {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("a later release wrote it: it has an entry of kind " + code);
+        throw new IllegalArgumentException("unknown entry type " + code + "; upgrade this member");
     }
 
     private static int checksum(byte[] content) {

@@ -11,15 +11,16 @@ interface JournalCaller {
     /** Blocks the lane meanwhile, which has nothing else to do. */
     JournalCaller BLOCKING = new JournalCaller() {
         @Override
-        public <T> void call(Lane lane, Supplier<T> call, Consumer<T> onAnswer, Consumer<RuntimeException> onFailure) {
+        public <T> void call(
+                Lane lane, Supplier<T> call, Consumer<T> onResponse, Consumer<RuntimeException> onFailure) {
             T answer;
             try {
                 answer = call.get();
-            } catch (JournalUnavailableException | ComponentException unanswered) {
-                onFailure.accept(unanswered);
+            } catch (JournalUnavailableException | ComponentException unavailable) {
+                onFailure.accept(unavailable);
                 return;
             }
-            onAnswer.accept(answer);
+            onResponse.accept(answer);
         }
     };
 
@@ -29,5 +30,5 @@ interface JournalCaller {
      * @param lane that on which this is called
      * @param onFailure gets a {@link JournalUnavailableException}, or a {@link ComponentException} if the journal refuses the member
      */
-    <T> void call(Lane lane, Supplier<T> call, Consumer<T> onAnswer, Consumer<RuntimeException> onFailure);
+    <T> void call(Lane lane, Supplier<T> call, Consumer<T> onResponse, Consumer<RuntimeException> onFailure);
 }

@@ -21,6 +21,7 @@ import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,14 +30,15 @@ import java.util.function.Consumer;
 
 /** A member whose entries are in a journal outside of all members. */
 final class JournalConsensus implements Consensus {
-    private static final ProposalFailure NOBODY = new ProposalFailure.NotLeader(Optional.empty());
+    private static final ProposalFailure NO_LEADER = new ProposalFailure.NotLeader(Optional.empty());
 
     private final JournalSettings settings;
     private final JournalOpener opener;
     private final JournalCaller caller;
+    private final PositionStore positions;
     private final ConsensusContext context;
     private final NodeRuntime runtime;
-    private final Reads reads = new Reads();
+    private final PendingReads reads = new PendingReads();
     private final Proposals proposals;
     private volatile Optional<Parts> parts = Optional.empty();
     private volatile boolean closed;
@@ -46,15 +48,22 @@ final class JournalConsensus implements Consensus {
             Signal signal,
             JournalLoop loop,
             Leadership leadership,
-            Sequence sequence,
-            Delivery delivery,
-            SnapshotLine snapshots,
-            Others others) {}
+            CommittedLog log,
+            EntryDelivery delivery,
+            SnapshotConnection snapshots,
+            History history,
+            Peers peers) {}
 
-    JournalConsensus(JournalSettings settings, JournalOpener opener, JournalCaller caller, ConsensusContext context) {
+    JournalConsensus(
+            JournalSettings settings,
+            JournalOpener opener,
+            JournalCaller caller,
+            PositionStore positions,
+            ConsensusContext context) {
         this.settings = settings;
         this.opener = opener;
         this.caller = caller;
+        this.positions = positions;
         this.context = context;
         this.runtime = context.runtime();
         this.proposals = new Proposals(runtime.random("journal-proposals").nextInt());
@@ -63,23 +72,26 @@ final class JournalConsensus implements Consensus {
     @Override
     public void start(ReplicatedStateMachine machine) {
         if (parts.isPresent() || closed) {
-            throw new IllegalStateException("consensus is started once");
+            throw new IllegalStateException("consensus can be started only once");
         }
         AppliedState applied = machine.applied();
         Journal journal;
         try {
             journal = opener.open();
-        } catch (JournalUnavailableException unanswered) {
-            throw new ComponentException(unanswered.getMessage(), unanswered);
+        } catch (JournalUnavailableException unavailable) {
+            throw new ComponentException(unavailable.getMessage(), unavailable);
         }
         try {
-            require(find(journal, applied), applied);
-            begin(machine, applied, journal);
-        } catch (JournalUnavailableException unanswered) {
+            History history =
+                    History.verify(journal, find(journal, applied), applied, positions, settings.acceptedLosses());
+            begin(machine, applied, journal, history, Incarnation.register(journal, context.memberId()));
+        } catch (JournalUnavailableException | UncheckedIOException failure) {
             journal.close();
-            throw new ComponentException(unanswered.getMessage(), unanswered);
+            positions.close();
+            throw new ComponentException(failure.getMessage(), failure);
         } catch (RuntimeException failure) {
             journal.close();
+            positions.close();
             throw failure;
         }
     }
@@ -90,49 +102,49 @@ final class JournalConsensus implements Consensus {
             return journal.create(context.clusterId(), applied.index());
         }
         return found.orElseThrow(
-                () -> new ComponentException("the journal does not exist, but this member is not new: its"
-                        + " database was lost, or is another one. Name the right one, or restore it"));
+                () -> new ComponentException("the journal does not exist, but this member is not new: the database"
+                        + " was lost or is the wrong one. Check the connection settings, or restore the database"));
     }
 
-    private void require(Head head, AppliedState applied) {
-        if (head.last() < applied.index()) {
-            throw new ComponentException("the journal ends at entry " + head.last() + ", but this member has applied "
-                    + applied.index() + ": the database was set back to a backup, or is another one");
-        }
-    }
-
-    private void begin(ReplicatedStateMachine machine, AppliedState applied, Journal journal) {
+    private void begin(
+            ReplicatedStateMachine machine,
+            AppliedState applied,
+            Journal journal,
+            History history,
+            Incarnation incarnation) {
         Lane lane = runtime.lane("journal", 1024);
         Signal signal = lane.signal(this::work);
-        Delivery delivery = new Delivery(runtime, machine, signal::raise);
-        Sequence sequence = new Sequence(context, proposals, delivery, applied);
-        SnapshotLine line = new SnapshotLine(runtime, opener, caller);
-        SnapshotStoring storing = new SnapshotStoring(machine, settings, delivery, line);
-        SnapshotTaking taking = new SnapshotTaking(machine, delivery, line, context.peers()::setPeers, signal::raise);
-        Others others = new Others(
+        EntryDelivery delivery = new EntryDelivery(runtime, machine, signal::raise);
+        CommittedLog log = new CommittedLog(context, proposals, delivery, history, applied);
+        SnapshotConnection connection = new SnapshotConnection(runtime, opener, caller);
+        SnapshotWriter writer = new SnapshotWriter(machine, settings, delivery, connection);
+        SnapshotInstaller installer =
+                new SnapshotInstaller(machine, delivery, connection, history, context.peers()::setPeers, signal::raise);
+        Leadership leadership = new Leadership(settings, context, log, delivery, proposals);
+        Peers peers = new Peers(
                 context.memberId(),
                 context.peers().channel("journal"),
                 runtime.clock(),
                 runtime.metrics(),
                 machine,
                 proposals,
-                this::standing,
+                this::state,
                 signal::raise,
-                last -> parts.ifPresent(started -> started.loop().hear(last)));
-        Leadership leadership = new Leadership(settings, context, sequence, delivery, proposals);
-        Leading leading = new Leading(
+                message -> parts.ifPresent(started -> started.loop().onAppended(message)),
+                leadership.probe());
+        LeaderRole leaderRole = new LeaderRole(
                 context.memberId(),
                 runtime.clock(),
                 settings,
                 leadership,
-                sequence,
+                log,
                 delivery,
-                storing,
+                writer,
                 proposals,
                 reads,
-                others);
-        Following following = new Following(
-                context, settings, leadership, leading, sequence, delivery, taking, proposals, reads, others);
+                peers);
+        FollowerRole followerRole = new FollowerRole(
+                context, settings, incarnation, leadership, leaderRole, log, delivery, installer, reads, peers);
         JournalLoop loop = new JournalLoop(
                 settings,
                 runtime,
@@ -140,23 +152,21 @@ final class JournalConsensus implements Consensus {
                 signal,
                 journal,
                 caller,
+                incarnation,
                 leadership,
-                leading,
-                following,
-                sequence,
-                taking,
+                leaderRole,
+                followerRole,
+                log,
+                installer,
                 proposals,
                 reads);
         runtime.metrics()
-                .gauge(
-                        "kvorum_journal_proposals_waiting",
-                        "Proposals that wait to be appended by this leader.",
-                        proposals::waiting);
-        sequence.tellPeers(known());
-        parts = Optional.of(new Parts(signal, loop, leadership, sequence, delivery, line, others));
-        delivery.start(storing::release);
+                .gauge("kvorum_journal_proposals_waiting", "Proposals queued on this leader.", proposals::waiting);
+        log.updatePeers(known());
+        parts = Optional.of(new Parts(signal, loop, leadership, log, delivery, connection, history, peers));
+        delivery.start(writer::release);
         if (!lane.offer(loop::tick)) {
-            throw new IllegalStateException("lane " + lane.name() + " takes no task at start");
+            throw new IllegalStateException("lane " + lane.name() + " rejected the first task");
         }
     }
 
@@ -174,31 +184,31 @@ final class JournalConsensus implements Consensus {
         parts.ifPresent(started -> started.loop().work());
     }
 
-    private Standing standing() {
-        return parts.map(started -> started.leadership().standing())
-                .orElseGet(() -> new Standing(ConsensusStatus.Role.FOLLOWER, Optional.empty(), 0));
+    private LeaderState state() {
+        return parts.map(started -> started.leadership().state())
+                .orElseGet(() -> new LeaderState(ConsensusStatus.Role.FOLLOWER, Optional.empty(), 0));
     }
 
     @Override
     public void propose(Bytes command, ProposalKind kind, Consumer<ProposalFailure> onFailure) {
-        Standing now = standing();
+        LeaderState now = state();
         if (closed || parts.isEmpty() || now.leader().isEmpty()) {
-            onFailure.accept(NOBODY);
+            onFailure.accept(NO_LEADER);
             return;
         }
-        boolean ofClient = kind == ProposalKind.CLIENT;
+        boolean fromClient = kind == ProposalKind.CLIENT;
         long number = proposals.register(now.epoch(), onFailure);
         if (now.leads()) {
             queue(
                     new Proposals.Proposal(now.epoch(), context.memberId().value(), number, command, Optional.empty()),
-                    ofClient);
+                    fromClient);
         } else {
-            parts.get().others().forward(now.leader().get(), now.epoch(), number, ofClient, command);
+            parts.get().peers().forward(now.leader().get(), now.epoch(), number, fromClient, command);
         }
     }
 
-    private void queue(Proposals.Proposal proposal, boolean ofClient) {
-        if (!proposals.offer(proposal, ofClient)) {
+    private void queue(Proposals.Proposal proposal, boolean fromClient) {
+        if (!proposals.offer(proposal, fromClient)) {
             proposals.fail(proposal.number(), new ProposalFailure.Overloaded());
             return;
         }
@@ -207,7 +217,7 @@ final class JournalConsensus implements Consensus {
 
     @Override
     public void changeMembership(MembershipChange change, Bytes why, Consumer<ProposalFailure> onFailure) {
-        Standing now = standing();
+        LeaderState now = state();
         if (closed || !now.leads()) {
             onFailure.accept(new ProposalFailure.NotLeader(now.leader()));
             return;
@@ -219,7 +229,7 @@ final class JournalConsensus implements Consensus {
     @Override
     public CompletionStage<Long> readIndex() {
         if (closed || parts.isEmpty()) {
-            return CompletableFuture.failedFuture(new ConsensusException(NOBODY));
+            return CompletableFuture.failedFuture(new ConsensusException(NO_LEADER));
         }
         CompletionStage<Long> read = reads.add();
         parts.get().signal().raise();
@@ -228,7 +238,7 @@ final class JournalConsensus implements Consensus {
 
     @Override
     public CompletionStage<Void> transferLeadership(MemberId to) {
-        Standing now = standing();
+        LeaderState now = state();
         if (closed || !now.leads()) {
             return CompletableFuture.failedFuture(new ConsensusException(new ProposalFailure.NotLeader(now.leader())));
         }
@@ -236,19 +246,19 @@ final class JournalConsensus implements Consensus {
             return CompletableFuture.completedFuture(null);
         }
         CompletionStage<Void> answer =
-                parts.orElseThrow().leadership().handOver().ask(to);
+                parts.orElseThrow().leadership().transfer().start(to);
         parts.get().signal().raise();
         return answer;
     }
 
     @Override
     public ConsensusStatus status() {
-        Standing now = standing();
+        LeaderState now = state();
         if (parts.isEmpty()) {
             return new ConsensusStatus(now.role(), now.leader(), now.epoch(), 0, 0, 0, List.of());
         }
         Parts started = parts.get();
-        long last = started.sequence().last();
+        long last = started.log().last();
         return new ConsensusStatus(
                 now.role(),
                 closed ? Optional.empty() : now.leader(),
@@ -256,13 +266,18 @@ final class JournalConsensus implements Consensus {
                 last,
                 Math.max(last, started.leadership().journalEnd()),
                 started.leadership().confirmedNanos(),
-                now.leads() ? started.others().progress(started.sequence().membership()) : List.of());
+                now.leads() ? started.peers().progress(started.log().membership()) : List.of());
     }
 
     @Override
     public List<String> troubles() {
         String trouble = parts.map(started -> started.loop().trouble()).orElse("");
-        return trouble.isEmpty() ? List.of() : List.of(trouble);
+        if (!trouble.isEmpty()) {
+            return List.of(trouble);
+        }
+        return parts.flatMap(started -> started.leadership().unreachableLeader())
+                .map(leader -> List.of("leader " + leader + " does not answer on its peer URLs"))
+                .orElse(List.of());
     }
 
     @Override
@@ -272,6 +287,7 @@ final class JournalConsensus implements Consensus {
             started.delivery().stop();
             started.snapshots().stop();
             started.loop().stop();
+            started.history().close();
         });
     }
 }

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Makes members whose entries are in a journal of one kind. */
+/** Creates members that keep their log in one kind of journal. */
 public final class JournalFactory implements ConsensusFactory {
     private final String name;
     private final List<ConfigKey<?>> keys;
     private final Function<Config, JournalOpener> openers;
 
     /**
-     * Makes a factory for a kind of journal.
+     * Creates a factory for a kind of journal.
      *
      * @param name by which users choose it
      * @param journalKeys settings that say where the journal is
@@ -44,13 +44,13 @@ public final class JournalFactory implements ConsensusFactory {
         return keys;
     }
 
-    /** Members pass commands on to their leader, and tell one another that there is news. */
+    /** Followers forward proposals to the leader, and the leader announces new entries. */
     @Override
     public Set<Part> uses() {
         return EnumSet.of(Part.PEERS);
     }
 
-    /** What a member knows is in the journal. */
+    /** A member that has lost its data reloads it from the journal. */
     @Override
     public boolean allowsSecondLife() {
         return true;
@@ -58,6 +58,11 @@ public final class JournalFactory implements ConsensusFactory {
 
     @Override
     public Consensus create(Config config, ConsensusContext context) {
-        return new JournalConsensus(JournalSettings.of(config), openers.apply(config), JournalCaller.BLOCKING, context);
+        return new JournalConsensus(
+                JournalSettings.of(config),
+                openers.apply(config),
+                JournalCaller.BLOCKING,
+                new PositionFile(context::directory),
+                context);
     }
 }

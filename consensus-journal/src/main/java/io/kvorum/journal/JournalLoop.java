@@ -7,12 +7,13 @@ import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the journal what this member's role has to ask, one question at a time, and again after a pause when there is no answer. */
+/** Sends the requests of this member's role to the journal, one at a time, and retries after a pause when one fails. */
 final class JournalLoop {
     private static final Logger LOG = LoggerFactory.getLogger(JournalLoop.class);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
@@ -23,17 +24,20 @@ final class JournalLoop {
     private final Signal signal;
     private final Journal journal;
     private final JournalCaller caller;
+    private final Incarnation incarnation;
     private final Leadership leadership;
-    private final Leading leading;
-    private final Following following;
-    private final Sequence sequence;
-    private final SnapshotTaking snapshots;
+    private final LeaderRole leaderRole;
+    private final FollowerRole followerRole;
+    private final CommittedLog log;
+    private final SnapshotInstaller snapshots;
     private final Proposals proposals;
-    private final Reads reads;
+    private final PendingReads reads;
     private volatile String trouble = "";
     // Guarded by this: a member is stopped from another thread
-    private long answered;
+    private long lastResponse;
+    private long nextIncarnationCheck;
     private boolean waiting;
+    private boolean halted;
     private boolean stopped;
 
     JournalLoop(
@@ -43,27 +47,29 @@ final class JournalLoop {
             Signal signal,
             Journal journal,
             JournalCaller caller,
+            Incarnation incarnation,
             Leadership leadership,
-            Leading leading,
-            Following following,
-            Sequence sequence,
-            SnapshotTaking snapshots,
+            LeaderRole leaderRole,
+            FollowerRole followerRole,
+            CommittedLog log,
+            SnapshotInstaller snapshots,
             Proposals proposals,
-            Reads reads) {
+            PendingReads reads) {
         this.settings = settings;
         this.runtime = runtime;
         this.lane = lane;
         this.signal = signal;
         this.journal = journal;
         this.caller = caller;
+        this.incarnation = incarnation;
         this.leadership = leadership;
-        this.leading = leading;
-        this.following = following;
-        this.sequence = sequence;
+        this.leaderRole = leaderRole;
+        this.followerRole = followerRole;
+        this.log = log;
         this.snapshots = snapshots;
         this.proposals = proposals;
         this.reads = reads;
-        this.answered = runtime.clock().nanoseconds();
+        this.lastResponse = runtime.clock().nanoseconds();
     }
 
     /** What hinders this member; empty if nothing does. Any thread. */
@@ -71,14 +77,14 @@ final class JournalLoop {
         return trouble;
     }
 
-    /** Another member says that the journal has that entry. Any thread. */
-    void hear(long last) {
-        if (following.hear(last)) {
+    /** Another member announces entries. Any thread. */
+    void onAppended(PeerMessage.Appended message) {
+        if (followerRole.onAppended(message)) {
             signal.raise();
         }
     }
 
-    /** The first look at the journal; others follow. */
+    /** Starts a turn now and at every heartbeat interval. */
     synchronized void tick() {
         if (!stopped) {
             signal.raise();
@@ -86,88 +92,106 @@ final class JournalLoop {
         }
     }
 
-    /** One turn, unless an answer or the end of a pause is waited for, which make the next one. */
+    /** One turn, unless a request or the pause before a retry is in progress. */
     synchronized void work() {
         if (!stopped && !waiting) {
-            snapshots.takeInstalled().ifPresent(sequence::continueAfter);
-            Optional<Exchange<?>> first = leadership.standing().leads() ? leading.turn() : following.turn();
-            first.ifPresent(this::ask);
+            snapshots.takeInstalled().ifPresent(log::continueAfter);
+            Optional<JournalRequest<?>> first = leadership.state().leads() ? leaderRole.turn() : followerRole.turn();
+            first.ifPresent(this::send);
         }
     }
 
-    private <T> void ask(Exchange<T> exchange) {
+    private <T> void send(JournalRequest<T> request) {
         waiting = true;
-        long asked = runtime.clock().nanoseconds();
-        caller.call(
+        long sent = runtime.clock().nanoseconds();
+        boolean checkIncarnation = request.campaign() || sent >= nextIncarnationCheck;
+        if (checkIncarnation) {
+            nextIncarnationCheck = sent + settings.beatInterval().toNanos();
+        }
+        caller.<Optional<T>>call(
                 lane,
-                () -> exchange.question().apply(journal),
-                answer -> take(exchange, answer, asked),
-                // One that refuses this member now may have been set up in another way, and may be set up back
-                this::unanswered);
+                () -> checkIncarnation && incarnation.isSuperseded(journal)
+                        ? Optional.empty()
+                        : Optional.of(request.call().apply(journal)),
+                response -> onResponse(request, response, sent),
+                // Also retried if the database rejects this member: its configuration may be corrected
+                this::onFailure);
     }
 
-    private synchronized <T> void take(Exchange<T> exchange, T answer, long asked) {
+    /** @param response empty if a newer process has replaced this one */
+    private synchronized <T> void onResponse(JournalRequest<T> request, Optional<T> response, long sent) {
         if (stopped) {
             return;
         }
-        waiting = false;
-        answered = asked;
-        trouble = "";
-        Optional<Exchange<?>> next;
-        try {
-            next = exchange.next().apply(answer);
-        } catch (LostEntriesException lost) {
-            runtime.halt(lost.getMessage(), lost);
-            return;
-        } catch (IllegalArgumentException damaged) {
-            runtime.halt("the journal has entries behind " + sequence.last() + " that cannot be read", damaged);
+        if (response.isEmpty()) {
+            halt(new ComponentException(incarnation.supersededMessage()));
             return;
         }
-        // Without another question, the next turn sees whether there is more to do
-        next.ifPresentOrElse(this::ask, signal::raise);
+        lastResponse = sent;
+        trouble = "";
+        Optional<JournalRequest<?>> next;
+        try {
+            next = request.next().apply(response.get());
+        } catch (LostEntriesException | UncheckedIOException failure) {
+            halt(failure);
+            return;
+        } catch (IllegalArgumentException corrupt) {
+            halt(new ComponentException(
+                    "cannot read the journal after entry " + log.last() + ": " + corrupt.getMessage(), corrupt));
+            return;
+        }
+        waiting = false;
+        // Without a follow-up request, the next turn finds out whether there is more to do
+        next.ifPresentOrElse(this::send, signal::raise);
     }
 
-    private synchronized void unanswered(RuntimeException failure) {
+    /** Leaves {@link #waiting} set, so that no further request is sent. */
+    private void halt(RuntimeException cause) {
+        halted = true;
+        runtime.halt(String.valueOf(cause.getMessage()), cause);
+    }
+
+    private synchronized void onFailure(RuntimeException failure) {
         if (stopped) {
             return;
         }
         if (trouble.isEmpty()) {
-            LOG.warn("the journal does not answer: {}", failure.getMessage());
+            LOG.warn("the journal is unavailable; retrying: {}", failure.getMessage());
         }
-        trouble = "the journal does not answer: " + failure.getMessage();
+        trouble = "the journal is unavailable: " + failure.getMessage();
         long now = runtime.clock().nanoseconds();
-        leadership.seeNothing(now);
-        leading.unanswered();
-        if (now - answered >= settings.leaderTimeoutNanos()) {
+        leadership.onJournalUnavailable(now);
+        leaderRole.onFailure();
+        if (now - lastResponse >= settings.leaderTimeoutNanos()) {
             reads.fail(new ProposalFailure.NotLeader(Optional.empty()));
-            leading.end();
-            leadership.giveUp();
+            leaderRole.end();
+            leadership.stepDown();
         }
-        runtime.schedule(lane, RETRY_PAUSE, this::askAgain);
+        runtime.schedule(lane, RETRY_PAUSE, this::retry);
     }
 
-    private synchronized void askAgain() {
+    private synchronized void retry() {
         waiting = false;
-        following.lookSoon();
+        followerRole.pollSoon();
         signal.raise();
     }
 
-    /** Gives the leadership away and ends. What waits fails. Any thread but the journal's. */
+    /** Resigns the leadership, and fails all pending proposals and reads. Any thread but the journal's. */
     synchronized void stop() {
         if (stopped) {
             return;
         }
         stopped = true;
-        if (leadership.standing().leads() && !leading.isAppending()) {
+        if (!halted && leadership.state().leads() && !leaderRole.isAppending()) {
             try {
-                journal.handOver(leadership.standing().epoch(), 0);
-            } catch (JournalUnavailableException | ComponentException unanswered) {
-                // Others will notice that this member is gone
+                journal.handOver(leadership.state().epoch(), 0);
+            } catch (JournalUnavailableException | ComponentException unavailable) {
+                // Peers will notice that this member is gone
             }
         }
         journal.close();
         leadership.dropQueue(Optional.empty());
-        proposals.failAll(epoch -> true, new ProposalFailure.Unknown("the member stops"));
+        proposals.failAll(epoch -> true, new ProposalFailure.Unknown("the member is stopping"));
         reads.fail(new ProposalFailure.NotLeader(Optional.empty()));
     }
 }

@@ -6,44 +6,60 @@ import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusStatus.Role;
 import io.kvorum.spi.consensus.ProposalFailure;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** What this member knows of the leadership, and whether it leads itself. Changes on the journal's lane; any thread may ask. */
+/** This member's view of the leadership. Updated on the journal lane; any thread may read it. */
 final class Leadership {
+    private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
+
     private final MemberId self;
-    private final Sequence sequence;
-    private final Delivery delivery;
+    private final CommittedLog log;
+    private final EntryDelivery delivery;
     private final Proposals proposals;
-    private final HandOver handOver = new HandOver();
+    private final LeadershipTransfer transfer = new LeadershipTransfer();
+    private final LeaderProbe probe;
     private final long timeoutNanos;
 
-    private volatile Standing standing = new Standing(Role.FOLLOWER, Optional.empty(), 0);
+    private volatile LeaderState state = new LeaderState(Role.FOLLOWER, Optional.empty(), 0);
+    private volatile Optional<MemberId> unreachableLeader = Optional.empty();
     private volatile long journalEnd;
     private volatile long confirmedNanos;
     // The journal's lane only
     private Head seen = new Head(-1, 0, 0, 0, 0, 0);
-    private long signOfLife;
+    private long lastHeartbeat;
 
     Leadership(
             JournalSettings settings,
             ConsensusContext context,
-            Sequence sequence,
-            Delivery delivery,
+            CommittedLog log,
+            EntryDelivery delivery,
             Proposals proposals) {
         this.self = context.memberId();
-        this.sequence = sequence;
+        this.log = log;
         this.delivery = delivery;
         this.proposals = proposals;
-        // Members that see the same silence do not all move at once
+        this.probe = new LeaderProbe(settings);
+        // Jitter, so that followers do not all campaign at once
         this.timeoutNanos = settings.leaderTimeoutNanos()
                 + context.runtime().random("journal-timeout").nextLong(settings.leaderTimeoutNanos() / 2 + 1);
     }
 
-    Standing standing() {
-        return standing;
+    LeaderState state() {
+        return state;
     }
 
-    HandOver handOver() {
-        return handOver;
+    LeadershipTransfer transfer() {
+        return transfer;
+    }
+
+    LeaderProbe probe() {
+        return probe;
+    }
+
+    /** The leader, if it is alive but does not answer this member. */
+    Optional<MemberId> unreachableLeader() {
+        return unreachableLeader;
     }
 
     /** The last entry that the journal was seen to have. */
@@ -51,38 +67,47 @@ final class Leadership {
         return journalEnd;
     }
 
-    /** When the last exchange began that found this member in the lead; 0 if it does not lead. */
+    /** When the last request was sent that found this member in the lead; 0 if it does not lead. */
     long confirmedNanos() {
-        return standing.leads() ? confirmedNanos : 0;
+        return state.leads() ? confirmedNanos : 0;
     }
 
     /**
-     * Looks who leads, and whether it shows that it lives. This member does not.
+     * Updates the view of a member that does not lead.
      *
-     * @param asked when the journal was asked for its head
+     * @param sent when the request for the head was sent
      */
-    void follow(Head head, long asked) {
+    void follow(Head head, long sent) {
         if (head.epoch() != seen.epoch() || head.beat() != seen.beat()) {
-            signOfLife = asked;
+            lastHeartbeat = sent;
         }
         see(head);
-        stand(
-                sequence.isLearner(self) ? Role.LEARNER : Role.FOLLOWER,
-                isFree(head, asked) ? Optional.empty() : Optional.of(new MemberId(head.leader())),
+        Optional<MemberId> leader = isFree(head, sent) ? Optional.empty() : Optional.of(new MemberId(head.leader()));
+        Optional<MemberId> unreachable = leader.filter(probe::isUnreachable);
+        if (unreachable.isPresent() && unreachableLeader.isEmpty()) {
+            LOG.warn(
+                    "leader {} does not answer on its peer URLs; this member serves no writes or linearizable reads until it does",
+                    unreachable.get());
+        }
+        unreachableLeader = unreachable;
+        setState(
+                log.isLearner(self) ? Role.LEARNER : Role.FOLLOWER,
+                unreachable.isPresent() ? Optional.empty() : leader,
                 head.epoch());
-        handOver.observe(standing);
+        transfer.observe(state);
     }
 
-    /** Nobody leads, or an earlier life of this member did, or this member was asked to, or the leader has been silent for too long. */
+    /** Whether this member may campaign: there is no leader, the head names this member, or the leader has timed out. */
     boolean isFree(Head head, long now) {
-        return head.leader() == 0 || head.leader() == self.value() || now - signOfLife >= timeoutNanos;
+        return head.leader() == 0 || head.leader() == self.value() || now - lastHeartbeat >= timeoutNanos;
     }
 
     /** The journal has named this member the leader of a new epoch, or found it in the lead. */
-    void lead(Head head, long asked) {
-        confirmedNanos = asked;
+    void lead(Head head, long sent) {
+        confirmedNanos = sent;
+        unreachableLeader = Optional.empty();
         see(head);
-        stand(Role.LEADER, Optional.of(self), head.epoch());
+        setState(Role.LEADER, Optional.of(self), head.epoch());
     }
 
     private void see(Head head) {
@@ -90,26 +115,31 @@ final class Leadership {
         journalEnd = head.last();
     }
 
-    /** The journal does not answer, so its silence says nothing about the leader: perhaps that cannot show that it lives either. */
-    void seeNothing(long now) {
-        signOfLife = now;
+    /** Restarts the leader timeout: the leader's heartbeats probably fail too while the journal is unavailable. */
+    void onJournalUnavailable(long now) {
+        lastHeartbeat = now;
     }
 
-    /** The journal has not answered for so long that another member may lead. */
-    void giveUp() {
-        boolean led = standing.leads();
-        stand(Role.FOLLOWER, Optional.empty(), standing.epoch());
+    /** This member no longer leads. It learns its successor from the next poll. */
+    void resign() {
+        setState(Role.FOLLOWER, Optional.empty(), state.epoch());
+    }
+
+    /** The journal has been unavailable for so long that another member may lead. */
+    void stepDown() {
+        boolean led = state.leads();
+        resign();
         if (led) {
-            proposals.failAll(epoch -> true, new ProposalFailure.Unknown("the journal does not answer"));
+            proposals.failAll(epoch -> true, new ProposalFailure.Unknown("the journal is unavailable"));
         }
     }
 
-    private void stand(Role role, Optional<MemberId> leader, long epoch) {
-        Standing before = standing;
+    private void setState(Role role, Optional<MemberId> leader, long epoch) {
+        LeaderState before = state;
         if (before.role() == role && before.epoch() == epoch && before.leader().equals(leader)) {
             return;
         }
-        standing = new Standing(role, leader, epoch);
+        state = new LeaderState(role, leader, epoch);
         if (before.epoch() != epoch || !before.leader().equals(leader)) {
             delivery.leaderChanged(leader, epoch);
         }
@@ -118,7 +148,7 @@ final class Leadership {
         }
     }
 
-    /** None of what is in the queue was given to the journal. Other members read there that theirs did not come. */
+    /** Fails the queued proposals, none of which was sent. Other members learn from the journal that theirs were dropped. */
     void dropQueue(Optional<MemberId> leader) {
         for (Proposals.Proposal left : proposals.drain()) {
             if (left.proposer() == self.value()) {

@@ -1,11 +1,19 @@
 package io.kvorum.journal;
 
-/** The journal ends before an entry that it had confirmed: the database lost it, or was set back to a backup. */
+/** The journal no longer has an entry that this member has applied. */
 final class LostEntriesException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    LostEntriesException(long journalEnd, long applied) {
-        super("the journal ends at entry " + journalEnd + ", but this member has applied " + applied
-                + ": the database lost what it had confirmed, or was set back to a backup");
+    LostEntriesException(Position lost, long journalEnd) {
+        super(describe(lost, journalEnd)
+                + " Restore a database that has the entry, or restart this member to see how to accept the loss");
+    }
+
+    static String describe(Position lost, long journalEnd) {
+        return "the journal is missing entries that this member has applied: "
+                + (journalEnd < lost.index()
+                        ? "it ends at entry " + journalEnd + ", before entry " + lost.index()
+                        : "it has a different entry " + lost.index())
+                + ". The database failed over to a standby that was behind, was restored from a backup, or is the wrong one.";
     }
 }

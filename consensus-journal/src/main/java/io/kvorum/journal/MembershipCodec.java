@@ -32,23 +32,33 @@ final class MembershipCodec {
         return read(encoded, in -> new Change(membership(in), Bytes.wrap(in.readAllBytes())));
     }
 
-    static Bytes encode(SnapshotMeta meta) {
+    /**
+     * The description of a snapshot.
+     *
+     * @param token the fencing token of its last entry; 0 if unknown. Older releases neither write nor read it
+     */
+    record Snapshot(SnapshotMeta meta, long token) {}
+
+    static Bytes encode(Snapshot snapshot) {
+        SnapshotMeta meta = snapshot.meta();
         return written(out -> {
             out.writeLong(meta.index());
             out.writeLong(meta.term());
             out.writeLong(meta.bytes());
             out.writeLong(meta.checksum());
             write(out, meta.membership());
+            out.writeLong(snapshot.token());
         });
     }
 
-    static SnapshotMeta decodeMeta(Bytes encoded) {
+    static Snapshot decodeSnapshot(Bytes encoded) {
         return read(encoded, in -> {
             long index = in.readLong();
             long term = in.readLong();
             long bytes = in.readLong();
             long checksum = in.readLong();
-            return new SnapshotMeta(index, term, membership(in), bytes, checksum);
+            SnapshotMeta meta = new SnapshotMeta(index, term, membership(in), bytes, checksum);
+            return new Snapshot(meta, in.available() > 0 ? in.readLong() : 0);
         });
     }
 
@@ -87,30 +97,30 @@ final class MembershipCodec {
     }
 
     /** Writes to memory, which does not fail. */
-    private interface Writing {
+    private interface Encoder {
         void to(DataOutputStream out) throws IOException;
     }
 
-    /** Reads from memory, which may end too early. */
-    private interface Reading<T> {
+    /** PendingReads from memory, which may end too early. */
+    private interface Decoder<T> {
         T from(DataInputStream in) throws IOException;
     }
 
-    private static Bytes written(Writing writing) {
+    private static Bytes written(Encoder encoder) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            writing.to(new DataOutputStream(bytes));
+            encoder.to(new DataOutputStream(bytes));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
         return Bytes.wrap(bytes.toByteArray());
     }
 
-    private static <T> T read(Bytes encoded, Reading<T> reading) {
+    private static <T> T read(Bytes encoded, Decoder<T> decoder) {
         try {
-            return reading.from(new DataInputStream(new ByteArrayInputStream(encoded.toByteArray())));
+            return decoder.from(new DataInputStream(new ByteArrayInputStream(encoded.toByteArray())));
         } catch (IOException tooShort) {
-            throw new IllegalArgumentException("a membership ends too early", tooShort);
+            throw new IllegalArgumentException("truncated membership", tooShort);
         }
     }
 }

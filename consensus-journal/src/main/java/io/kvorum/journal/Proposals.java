@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
@@ -21,6 +22,7 @@ import java.util.function.LongPredicate;
  */
 final class Proposals {
     private static final int QUEUE_MAX = 8192;
+    private static final long QUEUE_BYTES_MAX = 32 << 20;
     /** Of those that went to another leader, no answer may ever come: the oldest are forgotten, as their callers have deadlines. */
     private static final int PENDING_MAX = 4 * QUEUE_MAX;
 
@@ -37,8 +39,9 @@ final class Proposals {
     private final long life;
     private final Queue<Proposal> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queued = new AtomicInteger();
+    private final AtomicLong queuedBytes = new AtomicLong();
     private final Map<Long, Pending> pending = new LinkedHashMap<>();
-    private int count;
+    private int registered;
 
     /** @param life tells the numbers of this life of the member from those of others: the upper half of each */
     Proposals(int life) {
@@ -47,7 +50,7 @@ final class Proposals {
 
     /** Takes a number for a proposal that is appended under {@code epoch}, or never. */
     synchronized long register(long epoch, Consumer<ProposalFailure> onFailure) {
-        long number = life | (count++ & 0xffffffffL);
+        long number = life | (registered++ & 0xffffffffL);
         if (pending.size() >= PENDING_MAX) {
             Iterator<Long> oldest = pending.keySet().iterator();
             oldest.next();
@@ -85,9 +88,13 @@ final class Proposals {
     }
 
     /** Puts a proposal into the queue; false if that is full. */
-    boolean offer(Proposal proposal, boolean ofClient) {
-        if (queued.incrementAndGet() > (ofClient ? QUEUE_MAX : 2 * QUEUE_MAX)) {
-            queued.decrementAndGet();
+    boolean offer(Proposal proposal, boolean fromClient) {
+        // Proposals of the members themselves, such as expired leases, have a reserve
+        int factor = fromClient ? 1 : 2;
+        int count = queued.incrementAndGet();
+        long bytesBefore = queuedBytes.getAndAdd(proposal.payload().length());
+        if (count > factor * QUEUE_MAX || bytesBefore >= factor * QUEUE_BYTES_MAX) {
+            forget(proposal);
             return false;
         }
         queue.add(proposal);
@@ -100,9 +107,15 @@ final class Proposals {
     }
 
     void removeFirst() {
-        if (queue.poll() != null) {
-            queued.decrementAndGet();
+        Proposal first = queue.poll();
+        if (first != null) {
+            forget(first);
         }
+    }
+
+    private void forget(Proposal proposal) {
+        queued.decrementAndGet();
+        queuedBytes.addAndGet(-proposal.payload().length());
     }
 
     int waiting() {
@@ -113,7 +126,7 @@ final class Proposals {
     List<Proposal> drain() {
         List<Proposal> left = new ArrayList<>();
         for (Proposal next = queue.poll(); next != null; next = queue.poll()) {
-            queued.decrementAndGet();
+            forget(next);
             left.add(next);
         }
         return left;

@@ -43,8 +43,8 @@ final class EntryCodecTest {
                 bytes[0] = (byte) random.nextInt(5);
             }
             try {
-                MemberMessage message = MemberMessage.decode(Bytes.wrap(bytes));
-                assertThat(MemberMessage.decode(message.encode())).isEqualTo(message);
+                PeerMessage message = PeerMessage.decode(Bytes.wrap(bytes));
+                assertThat(PeerMessage.decode(message.encode())).isEqualTo(message);
             } catch (IllegalArgumentException senseless) {
                 assertThat(senseless).hasMessageNotContaining("null");
             }

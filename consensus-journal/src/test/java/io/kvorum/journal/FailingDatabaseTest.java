@@ -35,25 +35,50 @@ final class FailingDatabaseTest {
         assertThat(doneLate).as("exchanges that were carried out late").isGreaterThan(WORLDS);
     }
 
+    /** A follower that applied the entry would acknowledge it to its client. */
     @Test
-    void aDatabaseThatWasSetBackStopsItsMembers() {
-        SimulatedConnections database = new SimulatedConnections(1);
-        SimulatedFactory factory = new SimulatedFactory(database);
+    void nobodyAppliesAnEntryThatTheSynchronousStandbyLacks() {
+        SimulatedFactory factory = new SimulatedFactory(new SimulatedConnections(1));
+        SimulatedDatabase database = factory.connections().database();
         ConsensusCluster cluster = new ConsensusCluster(1, factory, factory.earlyRelease());
-        cluster.found(1);
-        ClusterMember member = cluster.awaitLeader();
-        for (int i = 0; i < 3; i++) {
-            int count = i + 1;
-            member.propose("command " + i);
-            cluster.await(() -> member.machine().commandCount() == count, "for the command");
-        }
-        List<String> reasons = new ArrayList<>();
-        member.runtime().onHalt(halt -> reasons.add(halt.reason()));
-        database.database().lose(2);
-        member.propose("one more");
-        cluster.await(() -> !member.alive(), "for the member to stop");
-        assertThat(member.machine().commandCount()).isEqualTo(3);
-        assertThat(reasons).singleElement().asString().contains("set back to a backup");
+        cluster.found(3);
+        ClusterMember follower = cluster.otherThan(cluster.awaitLeader());
+        cluster.awaitAgreement();
+        long before = database.head().last();
+        database.disconnectStandby(true);
+        follower.propose("unconfirmed");
+        cluster.runFor(Duration.ofSeconds(10));
+        assertThat(database.head().last()).as("visible").isGreaterThan(before);
+        assertThat(cluster.members()).allMatch(member -> member.machine().commandCount() == 0);
+
+        database.promoteStandby();
+        cluster.runFor(Duration.ofSeconds(10));
+        cluster.awaitLeader().propose("confirmed");
+        cluster.awaitCommands(1, cluster.members().toArray(ClusterMember[]::new));
+        assertThat(cluster.history().violations()).isEmpty();
+    }
+
+    @Test
+    void aFollowerThatReachesOnlyTheDatabaseReportsNoLeader() {
+        SimulatedFactory factory = new SimulatedFactory(new SimulatedConnections(1));
+        ConsensusCluster cluster = new ConsensusCluster(1, factory, factory.earlyRelease());
+        cluster.found(3);
+        ClusterMember leader = cluster.awaitLeader();
+        ClusterMember follower = cluster.otherThan(leader);
+        cluster.network().isolate(follower.id());
+        cluster.runFor(Duration.ofSeconds(10));
+        var read = follower.consensus().readIndex().toCompletableFuture();
+        cluster.await(read::isDone, "for the read");
+        assertThat(read).isCompletedExceptionally();
+        assertThat(follower.consensus().status().leader()).isEmpty();
+        assertThat(follower.consensus().troubles()).singleElement().asString().contains("does not answer");
+        assertThat(cluster.otherThan(leader, follower).consensus().status().leader())
+                .contains(leader.id());
+
+        cluster.network().heal();
+        assertThat(cluster.awaitLeader()).isSameAs(leader);
+        cluster.await(follower.consensus().readIndex(), "for a read");
+        assertThat(follower.consensus().troubles()).isEmpty();
     }
 
     /** It cannot tell whether they are in there, so a caller must not be told that they failed. */
@@ -99,9 +124,11 @@ final class FailingDatabaseTest {
             for (int i = 0; i < 5; i++) {
                 propose(one, round + "." + i);
             }
+            database.set(SimulatedConnections.Trouble.STANDBY_AWAY, round % 4 == 3);
             disturb(cluster, one, random.nextInt(8));
             cluster.runFor(Duration.ofMillis(random.nextInt(3_000)));
             cluster.network().heal();
+            database.set(SimulatedConnections.Trouble.STANDBY_AWAY, false);
             if (!one.alive()) {
                 one.restart();
             }

@@ -7,7 +7,11 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,7 +31,9 @@ final class SimulatedConnections {
         LOSSY("lost connections to the database"),
         SLOW("slow databases"),
         /** Its disk takes no more rows. */
-        FULL("full disks of the database");
+        FULL("full disks of the database"),
+        /** Commits become visible but are not confirmed. In the end the standby catches up, or is promoted without them. */
+        STANDBY_AWAY("synchronous standbys away");
 
         final String text;
 
@@ -44,6 +50,8 @@ final class SimulatedConnections {
     private final SimulatedDatabase database = new SimulatedDatabase();
     private final Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
     private Predicate<MemberId> unreachable = member -> false;
+    private final Map<MemberId, Position> positions = new HashMap<>();
+    private final List<String> acceptedLosses = new ArrayList<>();
     private int answersLost;
     private int doneLate;
 
@@ -66,6 +74,47 @@ final class SimulatedConnections {
             troubles.remove(trouble);
         }
         database.setFull(troubles.contains(Trouble.FULL));
+        if (trouble == Trouble.STANDBY_AWAY) {
+            if (on) {
+                database.disconnectStandby(true);
+            } else if (random.nextBoolean()) {
+                database.promoteStandby();
+            } else {
+                database.reconnectStandby();
+            }
+        }
+    }
+
+    /** Sets {@code accept-data-loss} for members that start from now on. */
+    void acceptLoss(String id) {
+        acceptedLosses.add(id);
+    }
+
+    List<String> acceptedLosses() {
+        return List.copyOf(acceptedLosses);
+    }
+
+    /** @param keepsDisk false for a member that starts with an empty data directory */
+    PositionStore positionsOf(MemberId member, boolean keepsDisk) {
+        if (!keepsDisk) {
+            positions.remove(member);
+        }
+        return new PositionStore() {
+            @Override
+            public Position load() {
+                return positions.getOrDefault(member, Position.START);
+            }
+
+            @Override
+            public void save(Position position, boolean sync) {
+                positions.put(member, position);
+            }
+
+            @Override
+            public void close() {
+                // Nothing is open
+            }
+        };
     }
 
     /** Changes whose answers did not come. */

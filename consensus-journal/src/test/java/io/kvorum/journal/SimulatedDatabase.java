@@ -5,7 +5,9 @@ import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.JournalUnavailableException;
 import io.kvorum.journal.store.StoredSnapshot;
+import io.kvorum.simulation.node.SharedSystemFailure;
 import io.kvorum.spi.Bytes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,133 +15,274 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A journal in memory, which outlives all members and does at once what it is asked. {@link SimulatedConnections} lead to it. */
+/** An in-memory journal with a standby. It outlives all members, which reach it through {@link SimulatedConnections}. */
 final class SimulatedDatabase implements Journal {
     private static final int BATCHES_READ_MAX = 5;
 
-    private final NavigableMap<Long, Batch> entries = new TreeMap<>();
-    private final Map<StoredSnapshot, Map<Integer, Bytes>> pieces = new HashMap<>();
-    private Optional<Head> head = Optional.empty();
-    private Optional<StoredSnapshot> snapshot = Optional.empty();
-    private long cluster;
-    private boolean full;
+    private record Piece(long epoch, long index, int number) {}
 
-    /** Whether there is no room for another row. Those that are there can be changed. */
+    /** The content of one server. */
+    private static final class Tables {
+        final NavigableMap<Long, Batch> entries = new TreeMap<>();
+        final Map<Piece, Bytes> pieces = new HashMap<>();
+        final Map<Long, Long> incarnations = new HashMap<>();
+        Optional<StoredSnapshot> snapshot = Optional.empty();
+        Optional<Long> cluster = Optional.empty();
+        long epoch;
+        long leader;
+        long beat;
+        long first;
+        long last;
+        long token;
+
+        Tables copy() {
+            Tables copy = new Tables();
+            copy.entries.putAll(entries);
+            copy.pieces.putAll(pieces);
+            copy.incarnations.putAll(incarnations);
+            copy.snapshot = snapshot;
+            copy.cluster = cluster;
+            copy.epoch = epoch;
+            copy.leader = leader;
+            copy.beat = beat;
+            copy.first = first;
+            copy.last = last;
+            copy.token = token;
+            return copy;
+        }
+    }
+
+    private Tables tables = new Tables();
+    /** Present while the standby is disconnected. */
+    private Optional<Tables> standby = Optional.empty();
+
+    private boolean synchronous;
+    private boolean full;
+    private long registrations;
+
+    /** Whether there is no room for another row. Existing rows can be changed. */
     void setFull(boolean now) {
         full = now;
     }
 
+    /** @param isSynchronous if so, each commit from now on becomes visible, but is not confirmed to its caller */
+    void disconnectStandby(boolean isSynchronous) {
+        if (standby.isEmpty()) {
+            standby = Optional.of(tables.copy());
+            synchronous = isSynchronous;
+        }
+    }
+
+    void reconnectStandby() {
+        standby = Optional.empty();
+    }
+
+    /** Loses all that was committed since the standby was disconnected. */
+    void promoteStandby() {
+        tables = standby.orElse(tables);
+        standby = Optional.empty();
+    }
+
+    /** As a failover can: then two processes of one member both keep running. */
+    void loseRegistrations() {
+        tables.incarnations.clear();
+    }
+
+    /** Bytes of the entries that can be read. */
+    long entryBytes() {
+        return tables.entries.tailMap(tables.first).values().stream()
+                .mapToLong(batch -> batch.content().length())
+                .sum();
+    }
+
+    private static JournalUnavailableException failure(String reason) {
+        return new JournalUnavailableException(reason, new SharedSystemFailure(reason));
+    }
+
     private void requireRoom() {
         if (full) {
-            throw new JournalUnavailableException("no space left", new IllegalStateException("full"));
+            throw failure("no space left");
         }
     }
 
-    /** Puts the database back to what it was some entries ago, as a careless restore does. */
-    void lose(int batches) {
-        for (int i = 0; i < batches; i++) {
-            entries.pollLastEntry();
-        }
-        Head now = head();
-        change(new Head(now.epoch(), now.leader(), now.beat(), now.first(), entries.lastKey(), now.snapshot()));
-    }
-
-    private Head change(Head now) {
-        head = Optional.of(now);
-        return now;
-    }
-
-    @Override
-    public Optional<Head> find(long wanted) {
-        return head.filter(found -> cluster == wanted);
-    }
-
-    @Override
-    public Head create(long created, long after) {
-        if (head.isEmpty()) {
-            cluster = created;
-            change(new Head(0, 0, 0, after + 1, after, 0));
+    private Head commit() {
+        if (standby.isPresent() && synchronous) {
+            throw failure("no synchronous standby confirmed the commit");
         }
         return head();
     }
 
     @Override
+    public Optional<Head> find(long wanted) {
+        return tables.cluster.filter(cluster -> cluster == wanted).map(cluster -> head());
+    }
+
+    @Override
+    public Head create(long cluster, long after) {
+        if (tables.cluster.isPresent()) {
+            return head();
+        }
+        tables.cluster = Optional.of(cluster);
+        tables.first = after + 1;
+        tables.last = after;
+        return commit();
+    }
+
+    @Override
     public Head head() {
-        return head.orElseThrow();
+        return new Head(
+                tables.epoch,
+                tables.leader,
+                tables.beat,
+                tables.first,
+                tables.last,
+                tables.snapshot.map(StoredSnapshot::index).orElse(0L),
+                tables.token,
+                tokenOfBatchEndingAt(tables.last));
+    }
+
+    private long tokenOfBatchEndingAt(long index) {
+        return Optional.ofNullable(tables.entries.get(index)).map(Batch::token).orElse(0L);
+    }
+
+    @Override
+    public boolean storesTokens() {
+        return true;
+    }
+
+    @Override
+    public long register(long member) {
+        tables.incarnations.put(member, ++registrations);
+        commit();
+        return registrations;
+    }
+
+    @Override
+    public long incarnation(long member) {
+        return tables.incarnations.getOrDefault(member, 0L);
+    }
+
+    @Override
+    public Head durableHead(long member, long incarnation) {
+        return commit();
     }
 
     @Override
     public Head lead(Head seen, long leader) {
-        Head now = head();
-        return now.epoch() == seen.epoch() && now.beat() == seen.beat() ? led(leader) : now;
+        return lead(seen, leader, 0);
+    }
+
+    @Override
+    public Head lead(Head seen, long leader, long token) {
+        if (tables.epoch != seen.epoch() || tables.beat != seen.beat()) {
+            return head();
+        }
+        tables.token = token;
+        return handOver(tables.epoch, leader);
     }
 
     @Override
     public Head handOver(long epoch, long to) {
-        return head().epoch() == epoch ? led(to) : head();
-    }
-
-    private Head led(long leader) {
-        Head now = head();
-        return change(new Head(now.epoch() + 1, leader, now.beat() + 1, now.first(), now.last(), now.snapshot()));
+        if (tables.epoch != epoch) {
+            return head();
+        }
+        tables.epoch++;
+        tables.leader = to;
+        return beat(tables.epoch);
     }
 
     @Override
     public Head beat(long epoch) {
-        Head now = head();
-        return now.epoch() == epoch
-                ? change(new Head(epoch, now.leader(), now.beat() + 1, now.first(), now.last(), now.snapshot()))
-                : now;
+        if (tables.epoch != epoch) {
+            return head();
+        }
+        tables.beat++;
+        return commit();
     }
 
     @Override
     public Head append(Batch batch) {
-        Head now = head();
-        if (now.epoch() != batch.epoch() || now.last() != batch.first() - 1) {
-            return now;
+        if (tables.epoch == batch.epoch() && tables.token == batch.token() && tables.last == batch.first() - 1) {
+            requireRoom();
+            tables.entries.put(
+                    batch.last(),
+                    new Batch(
+                            batch.epoch(),
+                            batch.first(),
+                            batch.last(),
+                            batch.content(),
+                            batch.token(),
+                            tokenOfBatchEndingAt(tables.last)));
+            tables.last = batch.last();
         }
-        requireRoom();
-        entries.put(batch.last(), batch);
-        return change(new Head(now.epoch(), now.leader(), now.beat() + 1, now.first(), batch.last(), now.snapshot()));
+        return beat(batch.epoch());
     }
 
     @Override
     public List<Batch> read(long from, long bytesMax) {
-        return entries.tailMap(from, true).values().stream()
-                .limit(BATCHES_READ_MAX)
-                .toList();
-    }
-
-    private static StoredSnapshot key(long epoch, long index) {
-        return new StoredSnapshot(epoch, index, Bytes.EMPTY);
+        List<Batch> batches = new ArrayList<>();
+        long bytes = 0;
+        for (Batch batch : tables.entries.tailMap(Math.max(from, tables.first)).values()) {
+            if (batches.size() == BATCHES_READ_MAX || bytes >= bytesMax) {
+                break;
+            }
+            batches.add(batch);
+            bytes += batch.content().length();
+        }
+        return batches;
     }
 
     @Override
     public void storePiece(long epoch, long index, int piece, Bytes content) {
         requireRoom();
-        pieces.computeIfAbsent(key(epoch, index), absent -> new HashMap<>()).putIfAbsent(piece, content);
+        tables.pieces.putIfAbsent(new Piece(epoch, index, piece), content);
+        commit();
     }
 
     @Override
     public Head completeSnapshot(StoredSnapshot stored) {
+        return completeSnapshot(stored, 0, 0);
+    }
+
+    @Override
+    public Head completeSnapshot(StoredSnapshot stored, long token, int pieces) {
         Head now = head();
-        if (now.epoch() != stored.epoch() || now.snapshot() >= stored.index()) {
+        long present = tables.pieces.keySet().stream()
+                .filter(piece -> piece.epoch() == stored.epoch() && piece.index() == stored.index())
+                .count();
+        if (now.epoch() != stored.epoch()
+                || now.token() != token
+                || now.snapshot() >= stored.index()
+                || now.last() < stored.index()
+                || present < pieces) {
             return now;
         }
-        pieces.keySet().removeIf(older -> older.index() < now.snapshot());
-        snapshot = Optional.of(stored);
-        return change(new Head(now.epoch(), now.leader(), now.beat(), now.first(), now.last(), stored.index()));
+        tables.pieces.keySet().removeIf(older -> older.index() < now.snapshot());
+        tables.snapshot = Optional.of(stored);
+        return commit();
     }
 
     @Override
     public Optional<StoredSnapshot> newestSnapshot() {
-        return snapshot;
+        return tables.snapshot;
     }
 
     @Override
     public Optional<Bytes> readPiece(StoredSnapshot stored, int piece) {
-        return Optional.ofNullable(pieces.getOrDefault(key(stored.epoch(), stored.index()), Map.of())
-                .get(piece));
+        return Optional.ofNullable(tables.pieces.get(new Piece(stored.epoch(), stored.index(), piece)));
+    }
+
+    @Override
+    public long startOfTail(long from, long to, long bytesMax) {
+        long bytes = 0;
+        for (Batch batch :
+                tables.entries.subMap(from, false, to, true).descendingMap().values()) {
+            bytes += batch.content().length();
+            if (bytes > bytesMax) {
+                return batch.last();
+            }
+        }
+        return from;
     }
 
     @Override
@@ -148,15 +291,15 @@ final class SimulatedDatabase implements Journal {
         if (now.epoch() != epoch || now.snapshot() < last) {
             return now;
         }
-        entries.headMap(last, true).clear();
-        long first = entries.isEmpty()
-                ? now.last() + 1
-                : entries.firstEntry().getValue().first();
-        return change(new Head(now.epoch(), now.leader(), now.beat(), first, now.last(), now.snapshot()));
+        Map.Entry<Long, Batch> next = tables.entries.higherEntry(last);
+        tables.first = Math.max(
+                tables.first, next == null ? now.last() + 1 : next.getValue().first());
+        tables.entries.headMap(tables.first - 1, false).clear();
+        return commit();
     }
 
     @Override
     public void close() {
-        // Others go on
+        // Other members still use it
     }
 }

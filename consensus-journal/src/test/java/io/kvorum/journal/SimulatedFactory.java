@@ -7,6 +7,7 @@ import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Makes members on a simulated database. */
@@ -28,21 +29,30 @@ record SimulatedFactory(SimulatedConnections connections) implements ConsensusFa
 
     @Override
     public Consensus create(Config config, ConsensusContext context) {
+        JournalSettings given = JournalSettings.of(config);
         return new JournalConsensus(
-                JournalSettings.of(config),
+                new JournalSettings(
+                        given.leaderTimeoutNanos(),
+                        given.snapshotBytes(),
+                        given.keptEntries(),
+                        given.keptBytes(),
+                        connections.acceptedLosses()),
                 () -> connections.open(context.memberId()),
                 connections.callerOf(context.memberId(), (SimulatedRuntime) context.runtime()),
+                connections.positionsOf(context.memberId(), context.hasPromised()),
                 context);
     }
 
     /** Settings with which a snapshot is stored after some hundred entries, and these are forgotten. */
     Config earlyRelease() {
+        return config(Map.of("snapshot-bytes", "4k", "kept-entries", "10"));
+    }
+
+    Config config(Map<String, String> settings) {
         Config.Builder config = Config.builder(configKeys());
         for (ConfigKey<?> key : configKeys()) {
-            if (key.name().equals("snapshot-bytes")) {
-                config.parse(key, "4k");
-            } else if (key.name().equals("kept-entries")) {
-                config.parse(key, "10");
+            if (settings.containsKey(key.name())) {
+                config.parse(key, settings.get(key.name()));
             }
         }
         return config.build();

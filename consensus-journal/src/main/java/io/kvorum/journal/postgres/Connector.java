@@ -5,83 +5,95 @@ import io.kvorum.spi.ComponentException;
 import java.io.FileNotFoundException;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Connects with the database, and tells failures that pass from those that an operator has to mend. */
+/** Connects to the database, and distinguishes transient failures from those that an operator must fix. */
 final class Connector {
+    private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
+
     private final String url;
-    private final Properties properties;
+    private final Properties properties = new Properties();
+    private final AtomicBoolean fsyncOff = new AtomicBoolean();
 
-    /** @param given by the operator: they win over what is set here, as does the URL */
-    Connector(String url, Properties given) {
+    /** @param url without credentials; its parameters override the defaults set here */
+    Connector(String url, Properties credentials) {
         this.url = url;
-        this.properties = new Properties();
-        // After a failover, the server that was written to may answer yet, but only for reading
-        set("targetServerType", "primary");
-        set("ApplicationName", "kvorum");
-        set("connectTimeout", "5");
-        set("loginTimeout", "10");
-        // A call that got no answer is repeated; it must not wait for a machine that is gone
-        set("socketTimeout", "10");
-        set("tcpKeepAlive", "true");
-        properties.putAll(given);
-    }
-
-    private void set(String name, String value) {
-        if (!url.contains(name + "=")) {
-            properties.setProperty(name, value);
-        }
+        // After a failover, the old primary may still accept connections as a standby
+        properties.setProperty("targetServerType", "primary");
+        properties.setProperty("ApplicationName", "kvorum");
+        properties.setProperty("connectTimeout", "5");
+        properties.setProperty("loginTimeout", "10");
+        // A call that timed out is retried; it must not wait for a machine that is gone
+        properties.setProperty("socketTimeout", "10");
+        properties.setProperty("cancelSignalTimeout", "2");
+        properties.setProperty("socketFactory", WriteTimeoutSocketFactory.class.getName());
+        properties.setProperty("tcpKeepAlive", "true");
+        properties.putAll(credentials);
     }
 
     /**
-     * Makes a connection.
+     * Opens a connection.
      *
-     * @throws ComponentException if the database refuses this member and will go on doing so
-     * @throws JournalUnavailableException if it may work later
+     * @throws ComponentException if the database rejects this member permanently
+     * @throws JournalUnavailableException if a retry may succeed
      */
-    Connection connect() {
+    Session connect() {
         try {
             Connection connection = new Driver().connect(url, properties);
             if (connection == null) {
-                throw new ComponentException("no database has the URL of the journal");
+                throw new ComponentException("the PostgreSQL driver does not accept --consensus-journal-url");
             }
-            if (!url.contains("prepareThreshold=") && isPooled(connection)) {
-                connection.unwrap(PGConnection.class).setPrepareThreshold(0);
+            try {
+                return inspect(connection);
+            } catch (SQLException failure) {
+                connection.close();
+                throw failure;
             }
-            return connection;
         } catch (SQLException failure) {
             if (isForOperator(failure)) {
                 throw new ComponentException(
-                        "the journal's database cannot be reached securely: " + failure.getMessage()
-                                + ". Name the file of its authority: sslmode=verify-full&sslrootcert=FILE in --consensus-journal-url",
+                        "cannot establish a TLS connection to the journal's database: " + failure.getMessage()
+                                + ". Specify its CA bundle with sslmode=verify-full&sslrootcert=FILE in --consensus-journal-url",
                         failure);
             }
             String state = stateOf(failure);
             // Wrong user or password, no such database, no right to connect, no TLS where it is asked for
             if (state.equals("08004") || state.startsWith("28") || state.startsWith("3D") || state.equals("42501")) {
                 throw new ComponentException(
-                        "the journal's database refuses this member: " + failure.getMessage(), failure);
+                        "the journal's database rejected the connection: " + failure.getMessage()
+                                + ". Check --consensus-journal-url, --consensus-journal-user and --consensus-journal-password",
+                        failure);
             }
             throw unavailable(failure);
         }
     }
 
-    /**
-     * Whether something stands between that may pass each statement on to another connection, such as PgBouncer. A statement that was
-     * prepared on one is unknown on the other, or is a different one there.
-     */
-    private static boolean isPooled(Connection connection) throws SQLException {
-        try (PreparedStatement process = connection.prepareStatement("SELECT pg_backend_pid()");
-                ResultSet answer = process.executeQuery()) {
-            // A pooler tells its client a number of its own
-            return !answer.next()
-                    || answer.getInt(1) != connection.unwrap(PGConnection.class).getBackendPID();
+    /** What the server reports about a new connection. */
+    private record Server(int backendPid, boolean fsync) {}
+
+    private Session inspect(Connection connection) throws SQLException {
+        Session session = new Session(connection);
+        Server server = session.query(
+                        "SELECT pg_backend_pid(), current_setting('fsync', true) IS DISTINCT FROM 'off'",
+                        row -> new Server(row.getInt(1), row.getBoolean(2)))
+                .orElseThrow();
+        // A pooler reports a process id of its own. It may run each transaction on a connection that lacks the prepared
+        // statement
+        PGConnection driver = connection.unwrap(PGConnection.class);
+        if (!url.contains("prepareThreshold=") && server.backendPid() != driver.getBackendPID()) {
+            driver.setPrepareThreshold(0);
         }
+        if (!fsyncOff.getAndSet(!server.fsync()) && !server.fsync()) {
+            LOG.warn(
+                    "the journal's database runs with fsync=off: a power failure can lose acknowledged writes. Set fsync=on");
+        }
+        return session;
     }
 
     /** Whether a file is missing or a certificate is not trusted, which waiting does not change. */
@@ -95,7 +107,7 @@ final class Connector {
     }
 
     static JournalUnavailableException unavailable(SQLException failure) {
-        return new JournalUnavailableException("the journal's database: " + failure.getMessage(), failure);
+        return new JournalUnavailableException("PostgreSQL: " + failure.getMessage(), failure);
     }
 
     static String stateOf(SQLException failure) {

@@ -8,56 +8,56 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
-import org.postgresql.Driver;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Where the database is, and who calls it. */
+/** The settings of the PostgreSQL connection. */
 public final class PostgresSettings {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresSettings.class);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern PREFIX = Pattern.compile("[a-z][a-z0-9_]{0,40}");
 
     private static final ConfigKey<String> URL = ConfigKey.text(
                     "url",
                     "",
-                    "The database, such as jdbc:postgresql://db1,db2/kvorum; names the tables' database, not a replica.")
+                    "JDBC URL of the database, such as jdbc:postgresql://db1,db2/kvorum. Of several hosts, the primary is used.")
             .withSecretValue();
     private static final ConfigKey<String> USER =
-            ConfigKey.text("user", "", "Role that connects; by default that of the URL.");
+            ConfigKey.text("user", "", "Database role. Overrides the user in the URL.");
     private static final ConfigKey<String> PASSWORD = ConfigKey.text(
-                    "password", "", "Its password; by default that of the URL.")
+                    "password", "", "Password of the role. Overrides the password in the URL.")
             .withSecretValue();
-    private static final ConfigKey<String> PREFIX_OF_TABLES = ConfigKey.text(
+    private static final ConfigKey<String> TABLE_PREFIX = ConfigKey.text(
                     "table-prefix",
                     "kvorum",
-                    "What the names of the tables begin with, so that clusters can share a database.")
+                    "Prefix of the table names, so that several clusters can share a database.")
             .withCheck(
                     value -> PREFIX.matcher(value).matches(),
-                    "must begin with a small letter, and have small letters, digits and _ only, at most 41");
+                    "must start with a lowercase letter and have at most 41 lowercase letters, digits and underscores");
 
-    /** Everything that can be set. */
-    public static final List<ConfigKey<?>> KEYS = List.of(URL, USER, PASSWORD, PREFIX_OF_TABLES);
+    /** All settings of the connection. */
+    public static final List<ConfigKey<?>> KEYS = List.of(URL, USER, PASSWORD, TABLE_PREFIX);
 
     private PostgresSettings() {}
 
-    /** Connects members with the tables that the settings name. */
+    /** Connects members to the tables that the settings name. */
     public static JournalOpener opener(Config config) {
         String url = config.get(URL).trim();
-        if (!url.startsWith("jdbc:postgresql:")) {
+        if (url.isEmpty()) {
             throw new ComponentException(
-                    "consensus journal needs a database: --consensus-journal-url=" + "jdbc:postgresql://HOST/DATABASE"
-                            + (url.isEmpty() ? "" : ", which begins with jdbc:postgresql:"));
+                    "--consensus=journal requires a database: set --consensus-journal-url=jdbc:postgresql://HOST/DATABASE");
         }
-        Properties properties = new Properties();
-        if (!config.get(USER).isEmpty()) {
-            properties.setProperty("user", config.get(USER));
+        JdbcUrl parsed = JdbcUrl.parse(url);
+        Properties credentials = parsed.credentials();
+        for (ConfigKey<String> key : List.of(USER, PASSWORD)) {
+            String value = config.get(key);
+            Object inUrl = value.isEmpty() ? null : credentials.setProperty(key.name(), value);
+            if (inUrl != null && !inUrl.equals(value)) {
+                LOG.warn("--consensus-journal-{} overrides the {} in --consensus-journal-url", key.name(), key.name());
+            }
         }
-        if (!config.get(PASSWORD).isEmpty()) {
-            properties.setProperty("password", config.get(PASSWORD));
-        }
-        if (Driver.parseURL(url, properties) == null) {
-            throw new ComponentException("--consensus-journal-url is no URL of a PostgreSQL database:"
-                    + " jdbc:postgresql://HOST:PORT/DATABASE");
-        }
-        Tables tables = new Tables(config.get(PREFIX_OF_TABLES));
-        return () -> new PostgresJournal(new Connector(url, properties), tables).awaitAnswer(PATIENCE);
+        Connector connector = new Connector(parsed.withoutCredentials(), credentials);
+        Schema schema = Schema.withPrefix(config.get(TABLE_PREFIX));
+        return () -> new PostgresJournal(connector, schema).awaitConnection(STARTUP_TIMEOUT);
     }
 }

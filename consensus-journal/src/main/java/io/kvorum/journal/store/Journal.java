@@ -5,43 +5,79 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One sequence of entries outside of all members, and the place where they see which one leads.
+ * A log that is stored outside of all members, and the record of which member leads.
  *
- * <p>Each call is one exchange, which happens whole or not at all, after all that happened before it (linearizable). Calls that
- * change something name the epoch of their leader, and change nothing if the journal has a higher one: a deposed leader is kept out by
- * the journal, never by a clock.
+ * <p>Each call is atomic and linearizable, so it must never be answered by a replica. Calls that change something name the epoch of
+ * their leader, and change nothing if the journal has a higher one: the journal fences a deposed leader, without relying on clocks.
  *
- * <p>Calls block, from one thread at a time; a member opens two journals, one of them for snapshots. All throw
- * {@link JournalUnavailableException} when there is no answer in time. Then the call may still take effect, now or later; the same
- * call is made again until it is answered, or until the epoch was raised, after which it can no longer take effect.
+ * <p>Calls block and come from one thread at a time; a member opens two journals, one of them for snapshots. All calls throw
+ * {@link JournalUnavailableException} on a timeout. The call may then still take effect, now or later, and other members may see its
+ * effect before it is durable. It is retried until it succeeds or the epoch has been raised.
+ *
+ * <p>The default methods let an implementation without fencing tokens run. It is then not protected against two processes with the same
+ * member id, and lost entries are detected only by index and epoch. New implementations override all of them.
  */
 public interface Journal extends AutoCloseable {
     /**
      * The journal, if it exists.
      *
-     * @throws io.kvorum.spi.ComponentException if it belongs to another cluster, or cannot be used as it was set up
+     * @throws io.kvorum.spi.ComponentException if it belongs to another cluster, or cannot be used as it is configured
      */
     Optional<Head> find(long cluster);
 
     /**
-     * The journal, which is made if it does not exist.
+     * The journal, which is created if it does not exist.
      *
-     * @param after index of the entry behind which a new journal begins; 0 unless the cluster was restored from a backup
+     * @param after a new journal begins after this index; 0 unless the cluster was restored from a backup
      */
     Head create(long cluster, long after);
 
     Head head();
 
-    /** Begins a new epoch under {@code member}, unless the epoch or the beat have changed since {@code seen}. */
+    /** Whether this journal stores the tokens of {@link Head} and {@link Batch}. */
+    default boolean storesTokens() {
+        return false;
+    }
+
+    /** Records that a new process runs as {@code member}, and returns its incarnation: a number higher than that of any earlier one. */
+    default long register(long member) {
+        return 0;
+    }
+
+    /** The incarnation of the process that registered last as {@code member}; 0 for none. */
+    default long incarnation(long member) {
+        return 0;
+    }
+
+    /**
+     * Returns a head whose entries are all durable. {@link #head} and {@link #read} may show a last batch that a failover would lose,
+     * because its {@link #append} failed while it waited for a replica.
+     *
+     * @param incarnation what {@link #register} returned to the calling process
+     */
+    default Head durableHead(long member, long incarnation) {
+        return head();
+    }
+
+    /** Begins a new epoch under {@code member}, without a token, unless the epoch or the beat have changed since {@code seen}. */
     Head lead(Head seen, long member);
 
-    /** Shows that the leader of {@code epoch} lives. */
+    /**
+     * Begins a new epoch under {@code member}, unless the epoch or the beat have changed since {@code seen}.
+     *
+     * @return a head with {@code token} if this call won the election
+     */
+    default Head lead(Head seen, long member, long token) {
+        return lead(seen, member);
+    }
+
+    /** The heartbeat of the leader of {@code epoch}. */
     Head beat(long epoch);
 
     /**
-     * Appends a batch behind the last entry. Nothing happens if the journal has it already.
+     * Appends a batch after the last entry, if the head has the batch's epoch and token. Idempotent.
      *
-     * @return the journal has the batch if this has its epoch and ends at or behind its last entry
+     * @return a head that ends with this batch only if the batch is durable, also when an earlier call appended it
      */
     Head append(Batch batch);
 
@@ -49,27 +85,40 @@ public interface Journal extends AutoCloseable {
     Head handOver(long epoch, long to);
 
     /**
-     * The batches from the one with entry {@code from} on, in order, as far as there are any.
+     * Consecutive batches, beginning with the one that contains entry {@code from}, or with the first one if that entry was released.
      *
-     * @param bytesMax about how many bytes to read; at least one batch comes if there is one
+     * @param bytesMax no batch follows once the content of the result has this size; there is at least one batch if any exists
      */
     List<Batch> read(long from, long bytesMax);
 
-    /** Stores a piece of a snapshot, which is of no use to anybody before {@link #completeSnapshot}. */
+    /** Stores a piece of a snapshot, which is not used before {@link #completeSnapshot}. */
     void storePiece(long epoch, long index, int piece, Bytes content);
 
-    /** Makes a snapshot the newest one. That before it stays for those who read it; older ones go. */
+    /** Makes a snapshot the newest one. The previous one stays for members that are reading it; older ones are deleted. */
     Head completeSnapshot(StoredSnapshot snapshot);
+
+    /**
+     * The same, but only if the head has {@code token}, and the journal has the snapshot's last entry and all of its pieces. A failover
+     * may have lost some of them.
+     */
+    default Head completeSnapshot(StoredSnapshot snapshot, long token, int pieces) {
+        return completeSnapshot(snapshot);
+    }
 
     Optional<StoredSnapshot> newestSnapshot();
 
-    /** A piece of a snapshot; empty if the snapshot has gone. */
+    /** A piece of a snapshot; empty if the snapshot was deleted. */
     Optional<Bytes> readPiece(StoredSnapshot snapshot, int piece);
 
-    /** Forgets entries up to {@code last}, which a snapshot includes. */
+    /** The lowest index, at least {@code from}, after which the batches that end at or before {@code to} fit into {@code bytesMax}. */
+    default long startOfTail(long from, long to, long bytesMax) {
+        return from;
+    }
+
+    /** Deletes entries up to {@code last}, which a snapshot includes. */
     Head release(long epoch, long last);
 
-    /** Gives the connection back; may be repeated. */
+    /** Closes the connection; idempotent. */
     @Override
     void close();
 }

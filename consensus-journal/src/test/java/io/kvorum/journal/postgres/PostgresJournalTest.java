@@ -18,6 +18,8 @@ import io.kvorum.spi.consensus.ConsensusFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,7 +48,7 @@ final class PostgresJournalTest {
         }
     }
 
-    private static Config config(Map<String, String> settings) {
+    static Config config(Map<String, String> settings) {
         Config.Builder config = Config.builder(FACTORY.configKeys());
         for (ConfigKey<?> key : FACTORY.configKeys()) {
             if (settings.containsKey(key.name())) {
@@ -109,6 +111,128 @@ final class PostgresJournalTest {
             assertThat(journal.readPiece(snapshot, 1)).isEmpty();
             assertThat(journal.release(1, 13).first()).as("half a batch stays").isEqualTo(13);
             assertThat(journal.read(1, 1 << 20)).containsExactly(batch(1, 13, 14));
+        }
+    }
+
+    private static Batch batch(long epoch, long index, long token, long previousToken) {
+        return new Batch(epoch, index, index, Bytes.utf8("ten bytes!"), token, previousToken);
+    }
+
+    @Test
+    void tokensTellTwoProcessesOfOneMemberApart() {
+        try (Journal one = open();
+                Journal other = open()) {
+            Head empty = one.create(CLUSTER, 0);
+            long older = one.register(1);
+            long newer = other.register(1);
+            assertThat(newer).isGreaterThan(older);
+            assertThat(one.lead(empty, 1, 11).token()).isEqualTo(11);
+            assertThat(other.lead(empty, 1, 22).token()).as("the loser").isEqualTo(11);
+            assertThat(other.append(batch(1, 1, 22, 0)).last()).isZero();
+            assertThat(one.append(batch(1, 1, 11, 0)).lastToken()).isEqualTo(11);
+            assertThat(other.append(batch(1, 1, 22, 0)).lastToken()).isEqualTo(11);
+
+            other.lead(other.head(), 1, 33);
+            other.append(batch(2, 2, 33, 0));
+            assertThat(one.read(1, 100)).containsExactly(batch(1, 1, 11, 0), batch(2, 2, 33, 11));
+            assertThat(one.durableHead(1, older)).isEqualTo(other.head());
+            assertThat(one.incarnation(1)).isEqualTo(newer);
+        }
+    }
+
+    @Test
+    void aSnapshotNeedsItsTokenItsEntryAndAllPieces() {
+        try (Journal journal = open()) {
+            journal.lead(journal.create(CLUSTER, 0), 1, 11);
+            journal.append(batch(1, 1, 11, 0));
+            StoredSnapshot snapshot = new StoredSnapshot(1, 2, Bytes.utf8("about"));
+            journal.storePiece(1, 2, 0, Bytes.utf8("state"));
+            assertThat(journal.completeSnapshot(snapshot, 11, 1).snapshot())
+                    .as("no entry")
+                    .isZero();
+            journal.append(batch(1, 2, 11, 0));
+            assertThat(journal.completeSnapshot(snapshot, 22, 1).snapshot())
+                    .as("other token")
+                    .isZero();
+            assertThat(journal.completeSnapshot(snapshot, 11, 2).snapshot())
+                    .as("a piece is lost")
+                    .isZero();
+            assertThat(journal.completeSnapshot(snapshot, 11, 1).snapshot()).isEqualTo(2);
+
+            assertThat(journal.startOfTail(0, 2, 20)).isZero();
+            assertThat(journal.startOfTail(0, 2, 19)).isOne();
+            assertThat(journal.startOfTail(1, 2, 20)).isOne();
+            assertThat(journal.startOfTail(0, 2, 9)).isEqualTo(2);
+
+            assertThat(journal.release(1, 2).lastToken())
+                    .as("outlives the entries")
+                    .isEqualTo(11);
+            assertThat(journal.read(1, 100)).isEmpty();
+            journal.append(batch(1, 3, 11, 0));
+            assertThat(journal.read(1, 100)).containsExactly(batch(1, 3, 11, 11));
+        }
+    }
+
+    @Test
+    void membersCreateTheTablesAtTheSameTime() {
+        List<CompletableFuture<Head>> members = Stream.generate(this::open).limit(5).toList().stream()
+                .map(journal -> CompletableFuture.supplyAsync(
+                        () -> {
+                            try (journal) {
+                                return journal.create(CLUSTER, 0);
+                            }
+                        },
+                        task -> new Thread(task).start()))
+                .toList();
+        assertThat(members.stream().map(CompletableFuture::join).distinct()).hasSize(1);
+    }
+
+    @Test
+    void aMemberOfSchemaVersion1KeepsWorkingOnUpgradedTables() throws IOException {
+        EarlierTables.load(postgres, prefix);
+        try (Journal journal = open()) {
+            Head upgraded = journal.find(EarlierTables.CLUSTER).orElseThrow();
+            assertThat(postgres.query("SELECT (format, schema_version) FROM " + prefix + "_journal"))
+                    .isEqualTo("(1,2)");
+            assertThat(journal.read(1, 1 << 20)).hasSize(11);
+            journal.lead(upgraded, 1, 11);
+            journal.append(batch(3, 25, 11, 0));
+
+            // An election and an append, in the statements of that release
+            postgres.execute("""
+                    UPDATE p_journal SET epoch = epoch + 1, beat = beat + 1, leader = 2 WHERE id = 1 AND epoch = 3;
+                    WITH mine AS (UPDATE p_journal SET last_index = 26, beat = beat + 1
+                        WHERE id = 1 AND epoch = 4 AND last_index = 25 RETURNING epoch)
+                    INSERT INTO p_entries (last_index, first_index, epoch, content) SELECT 26, 26, 4, 'ten bytes!' FROM mine
+                    """.replace("p_", prefix + "_"));
+            assertThat(journal.append(batch(3, 26, 11, 0)).lastToken())
+                    .as("deposed")
+                    .isZero();
+            assertThat(journal.read(25, 100)).containsExactly(batch(3, 25, 11, 0), batch(4, 26, 0, 11));
+        }
+    }
+
+    @Test
+    void aRoleThatDoesNotOwnOldTablesIsToldHowToUpgradeThem() throws IOException {
+        EarlierTables.load(postgres, prefix);
+        postgres.execute("CREATE ROLE writer LOGIN; GRANT SELECT ON " + prefix + "_journal TO writer");
+        try (Journal journal = open(postgres.url().replace("user=kvorum", "user=writer"))) {
+            Throwable refusal = catchThrowable(() -> journal.find(EarlierTables.CLUSTER));
+            assertThat(refusal).isInstanceOf(ComponentException.class).hasMessageContaining("ALTER TABLE");
+            postgres.execute(String.valueOf(refusal.getMessage()).replaceFirst("(?s).*administrator run: ", ""));
+            assertThat(journal.find(EarlierTables.CLUSTER).orElseThrow().last()).isEqualTo(24);
+            assertThat(journal.register(1)).isPositive();
+        }
+    }
+
+    @Test
+    void tablesOfALaterFormatAreRefused() {
+        try (Journal journal = open()) {
+            journal.create(CLUSTER, 0);
+            postgres.execute("UPDATE " + prefix + "_journal SET format = 3");
+            assertThatThrownBy(() -> journal.find(CLUSTER))
+                    .isInstanceOf(ComponentException.class)
+                    .hasMessageContaining("format 3");
         }
     }
 

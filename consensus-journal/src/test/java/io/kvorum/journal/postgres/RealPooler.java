@@ -21,6 +21,7 @@ final class RealPooler implements AutoCloseable {
     private static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
     private final int port = FreePorts.next();
+    private final Path settings;
     private final ChildProcess process;
 
     /**
@@ -31,7 +32,7 @@ final class RealPooler implements AutoCloseable {
     RealPooler(RealPostgres postgres, String mode) throws IOException {
         assumeTrue(Files.isExecutable(PROGRAM), "pgbouncer is not installed (Debian: pgbouncer)");
         Path users = Files.writeString(postgres.directory().resolve(mode + ".users"), "\"kvorum\" \"\"\n");
-        Path settings = Files.writeString(
+        settings = Files.writeString(
                 postgres.directory().resolve(mode + ".ini"), """
                 [databases]
                 postgres = host=127.0.0.1 port=%d
@@ -57,6 +58,12 @@ final class RealPooler implements AutoCloseable {
         } catch (IOException notYet) {
             return false;
         }
+    }
+
+    /** Redirects the pool to another server. Clients stay connected. */
+    void repoint(RealPostgres from, RealPostgres to) throws IOException {
+        Files.writeString(settings, Files.readString(settings).replace("port=" + from.port(), "port=" + to.port()));
+        process.signal("HUP");
     }
 
     String url() {

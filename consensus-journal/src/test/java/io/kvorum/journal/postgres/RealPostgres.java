@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -32,6 +33,8 @@ public final class RealPostgres implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
+    private static final Path OPENSSL = Path.of("/usr/bin/openssl");
+
     private static final AtomicInteger PREFIXES = new AtomicInteger();
 
     private final Path programs;
@@ -48,18 +51,84 @@ public final class RealPostgres implements AutoCloseable {
     public static RealPostgres start() throws IOException {
         Optional<Path> programs = programs();
         assumeTrue(programs.isPresent(), "initdb and postgres are not installed (Debian: postgresql)");
+        RealPostgres postgres = inNewDirectory(programs.get());
+        run(
+                postgres.command(
+                        "initdb",
+                        "-D",
+                        postgres.data(),
+                        "-U",
+                        "kvorum",
+                        "--auth=trust",
+                        "-E",
+                        "UTF8",
+                        "--locale=C",
+                        "--no-sync"),
+                postgres.directory);
+        postgres.restart();
+        return postgres;
+    }
+
+    private static RealPostgres inNewDirectory(Path programs) throws IOException {
         // Not below a temporary directory of JUnit, which no other user may enter
         Path directory = Files.createTempDirectory("kvorum-postgres-");
-        RealPostgres postgres = new RealPostgres(programs.get(), directory);
         if (isRoot()) {
             run(List.of("chown", "postgres", directory.toString()), directory);
         }
+        return new RealPostgres(programs, directory);
+    }
+
+    /** Starts a standby with a copy of this server's data. Unless it is {@code streaming}, it receives nothing more. */
+    RealPostgres startStandby(boolean streaming) throws IOException {
+        RealPostgres standby = inNewDirectory(programs);
+        String source = "host=127.0.0.1 user=kvorum port=" + port;
         run(
-                postgres.command(
-                        "initdb", "-D", postgres.data(), "-U", "kvorum", "--auth=trust", "-E", "UTF8", "--locale=C"),
-                directory);
-        postgres.restart();
-        return postgres;
+                command("pg_basebackup", "-d", source, "-D", standby.data(), "-R", "-c", "fast", "--no-sync"),
+                standby.directory);
+        if (!streaming) {
+            Files.writeString(Path.of(standby.data(), "postgresql.auto.conf"), "");
+        }
+        standby.restart();
+        return standby;
+    }
+
+    /** Turns a standby into a primary, which waits for no standby itself. */
+    void promote() {
+        set("synchronous_standby_names", "");
+        assertThat(query("SELECT pg_promote()")).isEqualTo("t");
+    }
+
+    /** Changes a setting of the server, and waits until new connections have it. */
+    void set(String name, String value) {
+        execute("ALTER SYSTEM SET " + name + " = '" + value + "'");
+        execute("SELECT pg_reload_conf()");
+        awaitResult("SHOW " + name, value);
+    }
+
+    /** Adds a role that must log in with its password. */
+    void addRoleWithPassword(String role, String password) throws IOException {
+        execute("CREATE ROLE " + role + " LOGIN PASSWORD '" + password + "'");
+        Path rules = Path.of(data(), "pg_hba.conf");
+        Files.writeString(rules, "host all " + role + " 127.0.0.1/32 md5\n" + Files.readString(rules));
+        // Any change of a setting shows that the files were reloaded
+        set("log_line_prefix", role);
+    }
+
+    /** Enables TLS with a self-signed certificate. */
+    void enableTls() throws IOException {
+        assumeTrue(Files.isExecutable(OPENSSL), "openssl is not installed");
+        List<String> command = new ArrayList<>(asPostgres());
+        command.add(OPENSSL.toString());
+        command.addAll(
+                List.of("req -x509 -nodes -newkey rsa:2048 -subj /CN=test -keyout data/server.key -out data/server.crt"
+                        .split(" ")));
+        run(command, directory);
+        set("ssl", "on");
+    }
+
+    /** Sends a signal to one of this server's backends. */
+    void signal(String name, String backendPid) throws IOException {
+        run(List.of("kill", "-" + name, backendPid), directory);
     }
 
     private static Optional<Path> programs() {
@@ -134,10 +203,10 @@ public final class RealPostgres implements AutoCloseable {
 
     /** What it says itself: the end-to-end tests start it without a driver. */
     private boolean answers() {
-        return server.orElseThrow().log().contains("database system is ready to accept connections");
+        return server.orElseThrow().log().contains("database system is ready to accept");
     }
 
-    private Connection connect() throws SQLException {
+    Connection connect() throws SQLException {
         return DriverManager.getConnection(url());
     }
 
@@ -154,6 +223,22 @@ public final class RealPostgres implements AutoCloseable {
         } catch (SQLException failure) {
             throw new AssertionError(sql, failure);
         }
+    }
+
+    /** The first column of the first row. */
+    String query(String sql) {
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            assertThat(row.next()).as(sql).isTrue();
+            return row.getString(1);
+        } catch (SQLException failure) {
+            throw new AssertionError(sql, failure);
+        }
+    }
+
+    void awaitResult(String sql, String expected) {
+        Await.until(START_LIMIT, () -> sql + " returns " + expected, () -> expected.equals(query(sql)));
     }
 
     int port() {

@@ -7,7 +7,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** Which commands a leader was given by others in its epoch: messages may be repeated, and none is to be appended twice. */
-final class SeenNumbers {
+final class ProposalDeduplicator {
     private static final int KEPT_MAX = 16_384;
     private static final int LIVES_MAX = 1024;
 

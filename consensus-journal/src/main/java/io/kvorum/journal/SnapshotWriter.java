@@ -4,20 +4,21 @@ import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.StoredSnapshot;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
+import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.consensus.SnapshotSource;
 import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The leader's snapshots, which take the place of entries in the journal. */
-final class SnapshotStoring {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotStoring.class);
+/** Stores the leader's snapshots in the journal, and releases the entries that they include. */
+final class SnapshotWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
     static final int PIECE_BYTES = 1 << 20;
 
     private final ReplicatedStateMachine machine;
     private final JournalSettings settings;
-    private final Delivery delivery;
-    private final SnapshotLine line;
+    private final EntryDelivery delivery;
+    private final SnapshotConnection connection;
     private volatile long lastBytes;
     private volatile long storedIndex;
     private volatile long storedEpoch;
@@ -26,29 +27,33 @@ final class SnapshotStoring {
     // The lane of snapshots only
     private long released;
 
-    SnapshotStoring(ReplicatedStateMachine machine, JournalSettings settings, Delivery delivery, SnapshotLine line) {
+    SnapshotWriter(
+            ReplicatedStateMachine machine,
+            JournalSettings settings,
+            EntryDelivery delivery,
+            SnapshotConnection connection) {
         this.machine = machine;
         this.settings = settings;
         this.delivery = delivery;
-        this.line = line;
+        this.connection = connection;
     }
 
     /** The leader appended so many bytes: it stores a snapshot if that is worth while, or if newcomers would find a gap. */
     void appended(Head head, long bytes) {
         bytesSince += bytes;
         boolean gap = head.first() > 1 && head.snapshot() < head.first() - 1;
-        if ((gap || bytesSince >= Math.max(settings.snapshotBytes(), lastBytes)) && line.begin()) {
+        if ((gap || bytesSince >= Math.max(settings.snapshotBytes(), lastBytes)) && connection.begin()) {
             bytesSince = 0;
             if (!machine.lane()
                     .offer(() -> machine.snapshot().whenComplete((source, failure) -> {
                         if (failure == null) {
-                            new Transfer(head.epoch(), source).next();
+                            new Transfer(head.epoch(), head.token(), source).next();
                         } else {
-                            LOG.warn("no snapshot could be made for the journal: {}", failure.toString());
-                            line.endLater(() -> {});
+                            LOG.warn("cannot take a snapshot for the journal: {}", failure.toString());
+                            connection.endLater(() -> {});
                         }
                     }))) {
-                line.end();
+                connection.end();
             }
         }
     }
@@ -56,16 +61,18 @@ final class SnapshotStoring {
     /** One snapshot, piece by piece. */
     private final class Transfer {
         private final long epoch;
+        private final long token;
         private final SnapshotSource source;
         private long position;
 
-        Transfer(long epoch, SnapshotSource source) {
+        Transfer(long epoch, long token, SnapshotSource source) {
             this.epoch = epoch;
+            this.token = token;
             this.source = source;
         }
 
         void next() {
-            line.run(this::store, this::giveUp);
+            connection.run(this::store, this::abort);
         }
 
         private void store() {
@@ -77,7 +84,7 @@ final class SnapshotStoring {
             long index = source.meta().index();
             int piece = (int) (position / PIECE_BYTES);
             Bytes content = read((int) Math.min(PIECE_BYTES, left));
-            line.ask(
+            connection.call(
                     journal -> {
                         journal.storePiece(epoch, index, piece, content);
                         return content.length();
@@ -86,7 +93,7 @@ final class SnapshotStoring {
                         position += length;
                         next();
                     },
-                    this::giveUp);
+                    this::abort);
         }
 
         private Bytes read(int length) {
@@ -95,51 +102,69 @@ final class SnapshotStoring {
                 // One read may bring less than there is
             }
             if (content.hasRemaining()) {
-                throw new IllegalStateException("a snapshot ends before its length");
+                throw new IllegalStateException("the snapshot is shorter than its declared length");
             }
             return Bytes.wrap(content.array());
         }
 
         private void complete() {
-            StoredSnapshot stored =
-                    new StoredSnapshot(epoch, source.meta().index(), MembershipCodec.encode(source.meta()));
-            line.ask(
-                    journal -> journal.completeSnapshot(stored),
+            SnapshotMeta meta = source.meta();
+            MembershipCodec.Snapshot description = new MembershipCodec.Snapshot(meta, meta.term() == epoch ? token : 0);
+            StoredSnapshot stored = new StoredSnapshot(epoch, meta.index(), MembershipCodec.encode(description));
+            int pieces = (int) ((position + PIECE_BYTES - 1) / PIECE_BYTES);
+            connection.call(
+                    journal -> journal.completeSnapshot(stored, token, pieces),
                     head -> {
+                        if (head.snapshot() < stored.index()) {
+                            abort("the leader changed, or the database failed over");
+                            return;
+                        }
                         LOG.info("stored a snapshot of entry {}, {} bytes, in the journal", stored.index(), position);
                         lastBytes = position;
                         storedEpoch = epoch;
                         storedIndex = stored.index();
                         source.close();
-                        line.end();
+                        connection.end();
                         release();
                     },
-                    this::giveUp);
+                    this::abort);
         }
 
-        private void giveUp(String reason) {
-            LOG.warn("the snapshot for the journal is put off: {}", reason);
+        private void abort(String reason) {
+            LOG.warn("cannot store a snapshot in the journal; will retry later: {}", reason);
             source.close();
-            line.end();
+            connection.end();
         }
     }
 
-    /** Forgets what the snapshot includes, as far as this member does not need it itself (CON-6). Any thread. */
+    /** Releases entries that the snapshot includes and that this member has on disk (CON-6). Any thread. */
     void release() {
         if (storedIndex > 0) {
-            line.run(this::releaseNow, SnapshotStoring::putOff);
+            connection.run(this::releaseNow, SnapshotWriter::postpone);
         }
     }
 
     private void releaseNow() {
         long epoch = storedEpoch;
-        long last = Math.min(storedIndex - settings.keptEntries(), delivery.durable());
-        if (last > released) {
-            line.ask(journal -> journal.release(epoch, last), head -> released = last, SnapshotStoring::putOff);
+        long snapshot = storedIndex;
+        long limit = Math.min(snapshot, delivery.durable());
+        long before = released;
+        if (limit > before) {
+            connection.call(
+                    journal -> {
+                        long byCount = Math.max(0, snapshot - settings.keptEntries());
+                        long last = Math.min(limit, journal.startOfTail(byCount, snapshot, settings.keptBytes()));
+                        if (last > before) {
+                            journal.release(epoch, last);
+                        }
+                        return Math.max(last, before);
+                    },
+                    last -> released = last,
+                    SnapshotWriter::postpone);
         }
     }
 
-    private static void putOff(String reason) {
-        LOG.debug("entries stay in the journal a little longer: {}", reason);
+    private static void postpone(String reason) {
+        LOG.debug("cannot release old entries; will retry later: {}", reason);
     }
 }

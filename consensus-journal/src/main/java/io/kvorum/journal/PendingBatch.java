@@ -14,11 +14,11 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * A batch that a leader has given to the journal, or is about to. It is repeated as it is until there is an answer.
+ * A batch that the leader is appending. It is retried unchanged until there is a response.
  *
  * @param opensEpoch whether it is the first one of its epoch
  */
-record Appending(Batch batch, List<JournalEntry> entries, boolean opensEpoch) {
+record PendingBatch(Batch batch, List<JournalEntry> entries, boolean opensEpoch) {
     private static final int ENTRIES_MAX = 4096;
     private static final int BYTES_MAX = 1 << 20;
 
@@ -27,23 +27,27 @@ record Appending(Batch batch, List<JournalEntry> entries, boolean opensEpoch) {
      *
      * @param members those that the epoch begins with, if they are new
      */
-    static Appending first(Head head, MemberId self, Optional<Membership> members) {
+    static PendingBatch first(Head head, MemberId self, Optional<Membership> members) {
         JournalEntry entry = members.map(founders -> new JournalEntry(
                         JournalEntry.Kind.MEMBERSHIP,
                         self.value(),
                         -1,
                         MembershipCodec.encode(new MembershipCodec.Change(founders, Bytes.EMPTY))))
                 .orElseGet(() -> new JournalEntry(JournalEntry.Kind.BLANK, self.value(), -1, Bytes.EMPTY));
-        return of(head.epoch(), head.last() + 1, List.of(entry), true);
+        return of(head.epoch(), head.token(), head.last() + 1, List.of(entry), true);
     }
 
     /**
-     * Takes what waits, as far as it fits.
+     * Takes as many queued proposals as fit into a batch.
      *
-     * @param refuse is told of what cannot become an entry, and why
+     * @param refuse receives each proposal that cannot become an entry, and the reason
      */
-    static Optional<Appending> next(
-            Proposals proposals, Sequence sequence, long epoch, BiConsumer<Proposals.Proposal, String> refuse) {
+    static Optional<PendingBatch> next(
+            Proposals proposals,
+            CommittedLog log,
+            long epoch,
+            long token,
+            BiConsumer<Proposals.Proposal, String> refuse) {
         List<JournalEntry> entries = new ArrayList<>();
         long bytes = 0;
         boolean changes = false;
@@ -56,34 +60,41 @@ record Appending(Batch batch, List<JournalEntry> entries, boolean opensEpoch) {
             }
             proposals.removeFirst();
             if (proposal.epoch() != epoch) {
-                refuse.accept(proposal, "it came when this member had just ceased to lead");
+                refuse.accept(proposal, "the leader changed after it was proposed");
                 continue;
             }
             if (proposal.change().isEmpty()) {
                 entries.add(entry(JournalEntry.Kind.COMMAND, proposal, proposal.payload()));
             } else if (changes) {
-                refuse.accept(proposal, "another change of membership is under way");
+                refuse.accept(proposal, "another membership change is in progress");
             } else {
                 Optional<Membership> changed =
-                        changed(sequence.membership(), proposal.change().get());
+                        changed(log.membership(), proposal.change().get());
                 changed.ifPresentOrElse(
                         members -> entries.add(entry(
                                 JournalEntry.Kind.MEMBERSHIP,
                                 proposal,
                                 MembershipCodec.encode(new MembershipCodec.Change(members, proposal.payload())))),
-                        () -> refuse.accept(proposal, "the members are not such that this change can be made"));
+                        () -> refuse.accept(proposal, "the change does not apply to the current membership"));
                 changes = changed.isPresent();
             }
             bytes += proposal.payload().length();
         }
         return entries.isEmpty()
                 ? Optional.empty()
-                : Optional.of(of(epoch, sequence.last() + 1, List.copyOf(entries), false));
+                : Optional.of(of(epoch, token, log.last() + 1, List.copyOf(entries), false));
     }
 
-    private static Appending of(long epoch, long first, List<JournalEntry> entries, boolean opensEpoch) {
-        return new Appending(
-                new Batch(epoch, first, first + entries.size() - 1, EntryCodec.encode(entries)), entries, opensEpoch);
+    private static PendingBatch of(long epoch, long token, long first, List<JournalEntry> entries, boolean opensEpoch) {
+        return new PendingBatch(
+                new Batch(epoch, first, first + entries.size() - 1, EntryCodec.encode(entries), token, 0),
+                entries,
+                opensEpoch);
+    }
+
+    /** Whether the journal ends with this batch, and not with one of the same length from another process. */
+    boolean isLastIn(Head head) {
+        return head.last() == batch.last() && head.lastToken() == batch.token();
     }
 
     private static JournalEntry entry(JournalEntry.Kind kind, Proposals.Proposal proposal, Bytes payload) {

@@ -12,11 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * The way of snapshots to the journal and from there: a lane and a connection of their own, as they take long. One snapshot at a time
- * is on its way.
- */
-final class SnapshotLine {
+/** A lane and a connection for snapshots, so that they do not delay appends. One snapshot is transferred at a time. */
+final class SnapshotConnection {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     private final NodeRuntime runtime;
@@ -28,7 +25,7 @@ final class SnapshotLine {
     private Optional<Journal> journal = Optional.empty();
     private boolean stopped;
 
-    SnapshotLine(NodeRuntime runtime, JournalOpener opener, JournalCaller caller) {
+    SnapshotConnection(NodeRuntime runtime, JournalOpener opener, JournalCaller caller) {
         this.runtime = runtime;
         this.opener = opener;
         this.caller = caller;
@@ -60,27 +57,27 @@ final class SnapshotLine {
      */
     void run(Runnable task, Consumer<String> onFailure) {
         if (!lane.offer(task)) {
-            onFailure.accept("this member has too much to do, or stops");
+            onFailure.accept("this member is overloaded or stopping");
         }
     }
 
     /**
-     * Asks the journal. On the lane of snapshots only, once in a task.
+     * Calls the journal. On the lane of snapshots only, once in a task.
      *
      * @param onFailure gets the reason why there is no answer
      */
-    <T> void ask(Function<Journal, T> question, Consumer<T> onAnswer, Consumer<String> onFailure) {
-        caller.call(lane, () -> answer(question), onAnswer, unanswered -> onFailure.accept(unanswered.toString()));
+    <T> void call(Function<Journal, T> request, Consumer<T> onResponse, Consumer<String> onFailure) {
+        caller.call(lane, () -> execute(request), onResponse, unavailable -> onFailure.accept(unavailable.toString()));
     }
 
-    private synchronized <T> T answer(Function<Journal, T> question) {
+    private synchronized <T> T execute(Function<Journal, T> request) {
         if (stopped) {
-            throw new JournalUnavailableException("the member stops", new IllegalStateException("stopped"));
+            throw new JournalUnavailableException("the member is stopping", new IllegalStateException("stopped"));
         }
         if (journal.isEmpty()) {
             journal = Optional.of(opener.open());
         }
-        return question.apply(journal.get());
+        return request.apply(journal.get());
     }
 
     synchronized void stop() {

@@ -15,71 +15,77 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The other members, as far as they help one another beside the journal: they pass commands on, and tell of news. Any thread. */
-final class Others implements PeerReceiver {
+/** Sends and receives {@link PeerMessage}s: forwarded proposals, announcements of new entries, and pings. Any thread. */
+final class Peers implements PeerReceiver {
     private final MemberId self;
     private final PeerChannel channel;
     private final Clock clock;
     private final ReplicatedStateMachine machine;
     private final Proposals proposals;
-    private final Supplier<Standing> standing;
+    private final Supplier<LeaderState> state;
     private final Runnable onProposal;
-    private final LongConsumer onNews;
+    private final Consumer<PeerMessage.Appended> onAppended;
+    private final LeaderProbe probe;
     private final Metrics.Counter refused;
-    private final SeenNumbers seen = new SeenNumbers();
+    private final ProposalDeduplicator seen = new ProposalDeduplicator();
     private final Map<MemberId, ConsensusStatus.Peer> progress = new ConcurrentHashMap<>();
 
     /**
      * @param onProposal wakes the journal's lane for a command of another member
-     * @param onNews wakes it because the journal has that entry
+     * @param onAppended wakes it for new entries
      */
-    Others(
+    Peers(
             MemberId self,
             PeerChannel channel,
             Clock clock,
             Metrics metrics,
             ReplicatedStateMachine machine,
             Proposals proposals,
-            Supplier<Standing> standing,
+            Supplier<LeaderState> state,
             Runnable onProposal,
-            LongConsumer onNews) {
+            Consumer<PeerMessage.Appended> onAppended,
+            LeaderProbe probe) {
         this.self = self;
         this.channel = channel;
         this.clock = clock;
         this.machine = machine;
         this.proposals = proposals;
-        this.standing = standing;
+        this.state = state;
         this.onProposal = onProposal;
-        this.onNews = onNews;
+        this.onAppended = onAppended;
+        this.probe = probe;
         this.refused = metrics.counter(
-                "kvorum_journal_messages_refused_total", "Messages of other members that were not acted upon.");
+                "kvorum_journal_messages_refused_total", "Peer messages that were malformed or rejected.");
         channel.receive(this);
     }
 
-    void forward(MemberId leader, long epoch, long number, boolean ofClient, Bytes command) {
-        send(leader, PeerChannel.Urgency.BULK, new MemberMessage.Forward(epoch, number, ofClient, command));
+    void forward(MemberId leader, long epoch, long number, boolean fromClient, Bytes command) {
+        send(leader, PeerChannel.Urgency.BULK, new PeerMessage.Forward(epoch, number, fromClient, command));
     }
 
-    /** Tells everybody that the journal has entries up to {@code last}. */
-    void tellNews(Membership membership, long last) {
+    /** Sends an announcement to all other members. */
+    void announce(Membership membership, PeerMessage.Appended appended) {
         if (membership.members().size() > 1) {
-            MemberMessage news = new MemberMessage.News(last);
             for (Member member : membership.members()) {
                 if (!member.id().equals(self)) {
-                    send(member.id(), PeerChannel.Urgency.URGENT, news);
+                    send(member.id(), PeerChannel.Urgency.URGENT, appended);
                 }
             }
         }
     }
 
-    void tellProgress(MemberId leader, long last) {
-        send(leader, PeerChannel.Urgency.URGENT, new MemberMessage.Progress(last));
+    void ping(MemberId leader) {
+        send(leader, PeerChannel.Urgency.URGENT, new PeerMessage.Ping());
     }
 
-    private void send(MemberId to, PeerChannel.Urgency urgency, MemberMessage message) {
+    void reportProgress(MemberId leader, long last) {
+        send(leader, PeerChannel.Urgency.URGENT, new PeerMessage.Progress(last));
+    }
+
+    private void send(MemberId to, PeerChannel.Urgency urgency, PeerMessage message) {
         channel.send(to, urgency, message.encode());
     }
 
@@ -101,17 +107,21 @@ final class Others implements PeerReceiver {
     @Override
     public void onMessage(MemberId from, Bytes encoded) {
         try {
-            MemberMessage message = MemberMessage.decode(encoded);
-            if (message instanceof MemberMessage.Forward forward) {
+            PeerMessage message = PeerMessage.decode(encoded);
+            if (message instanceof PeerMessage.Forward forward) {
                 append(from, forward);
-            } else if (message instanceof MemberMessage.Refusal refusal) {
+            } else if (message instanceof PeerMessage.Refusal refusal) {
                 proposals.fail(refusal.number(), failure(refusal));
-            } else if (message instanceof MemberMessage.News news) {
-                onNews.accept(news.last());
-            } else if (message instanceof MemberMessage.Progress told) {
+            } else if (message instanceof PeerMessage.Appended appended) {
+                onAppended.accept(appended);
+            } else if (message instanceof PeerMessage.Ping) {
+                send(from, PeerChannel.Urgency.URGENT, new PeerMessage.Pong());
+            } else if (message instanceof PeerMessage.Pong) {
+                probe.onPong(from);
+            } else if (message instanceof PeerMessage.Progress told) {
                 progress.put(from, new ConsensusStatus.Peer(from, told.last(), clock.nanoseconds()));
             }
-        } catch (IllegalArgumentException senseless) {
+        } catch (IllegalArgumentException malformed) {
             refused.increment();
         }
     }
@@ -120,30 +130,30 @@ final class Others implements PeerReceiver {
      * A command is refused at its first coming or never: were a repeated message refused, its sender would propose again what the first
      * one brought into the journal. So a member that does not lead says nothing; the sender reads in the journal what became of it.
      */
-    private void append(MemberId from, MemberMessage.Forward forward) {
-        Standing now = standing.get();
+    private void append(MemberId from, PeerMessage.Forward forward) {
+        LeaderState now = state.get();
         if (!now.leads() || now.epoch() != forward.epoch() || !seen.isNew(from, forward.number())) {
             return;
         }
         if (!machine.acceptsFrom(from, forward.epoch(), forward.command())) {
             refused.increment();
-            refuse(from, forward.number(), MemberMessage.Reason.DROPPED, "no member proposes that");
+            refuse(from, forward.number(), PeerMessage.Reason.DROPPED, "the command is not valid from this member");
             return;
         }
         Proposals.Proposal proposal = new Proposals.Proposal(
                 forward.epoch(), from.value(), forward.number(), forward.command(), Optional.empty());
-        if (proposals.offer(proposal, forward.ofClient())) {
+        if (proposals.offer(proposal, forward.fromClient())) {
             onProposal.run();
         } else {
-            refuse(from, forward.number(), MemberMessage.Reason.OVERLOADED, "");
+            refuse(from, forward.number(), PeerMessage.Reason.OVERLOADED, "");
         }
     }
 
-    private void refuse(MemberId to, long number, MemberMessage.Reason reason, String text) {
-        send(to, PeerChannel.Urgency.BULK, new MemberMessage.Refusal(number, reason, text));
+    private void refuse(MemberId to, long number, PeerMessage.Reason reason, String text) {
+        send(to, PeerChannel.Urgency.BULK, new PeerMessage.Refusal(number, reason, text));
     }
 
-    private static ProposalFailure failure(MemberMessage.Refusal refusal) {
+    private static ProposalFailure failure(PeerMessage.Refusal refusal) {
         return switch (refusal.reason()) {
             case OVERLOADED -> new ProposalFailure.Overloaded();
             case DROPPED -> new ProposalFailure.Dropped(refusal.text());

@@ -5,19 +5,29 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** What members tell one another beside the journal. None of it is needed for safety: each message may get lost. */
-sealed interface MemberMessage {
-    /** The journal has news: the leader appended up to {@code last}, or hands over. */
-    record News(long last) implements MemberMessage {}
+/** Messages between members. Any of them may be lost or duplicated. */
+sealed interface PeerMessage {
+    /**
+     * Asks followers to poll the journal, which may have entries up to {@code last}.
+     *
+     * @param durable whether the journal has confirmed these entries to the sender; older releases neither send nor read it
+     */
+    record Appended(long last, boolean durable) implements PeerMessage {}
+
+    /** Asks the leader for a {@link Pong}. */
+    record Ping() implements PeerMessage {}
+
+    /** The response to a {@link Ping}. */
+    record Pong() implements PeerMessage {}
 
     /** How far the sender has read. */
-    record Progress(long last) implements MemberMessage {}
+    record Progress(long last) implements PeerMessage {}
 
     /** A command for the leader of {@code epoch}. */
-    record Forward(long epoch, long number, boolean ofClient, Bytes command) implements MemberMessage {}
+    record Forward(long epoch, long number, boolean fromClient, Bytes command) implements PeerMessage {}
 
     /** The leader does not append the command of that number, and never will. */
-    record Refusal(long number, Reason reason, String text) implements MemberMessage {}
+    record Refusal(long number, Reason reason, String text) implements PeerMessage {}
 
     /** Why a leader refuses. */
     enum Reason {
@@ -37,14 +47,23 @@ sealed interface MemberMessage {
                     return reason;
                 }
             }
-            throw new IllegalArgumentException("an unknown reason");
+            throw new IllegalArgumentException("unknown refusal reason");
         }
     }
 
     default Bytes encode() {
-        if (this instanceof News news) {
-            return Bytes.wrap(
-                    ByteBuffer.allocate(9).put((byte) 0).putLong(news.last()).array());
+        if (this instanceof Appended appended) {
+            return Bytes.wrap(ByteBuffer.allocate(10)
+                    .put((byte) 0)
+                    .putLong(appended.last())
+                    .put((byte) (appended.durable() ? 1 : 0))
+                    .array());
+        }
+        if (this instanceof Ping) {
+            return Bytes.wrap(new byte[] {4});
+        }
+        if (this instanceof Pong) {
+            return Bytes.wrap(new byte[] {5});
         }
         if (this instanceof Progress progress) {
             return Bytes.wrap(ByteBuffer.allocate(9)
@@ -57,7 +76,7 @@ sealed interface MemberMessage {
                     .put((byte) 2)
                     .putLong(forward.epoch())
                     .putLong(forward.number())
-                    .put((byte) (forward.ofClient() ? 1 : 0))
+                    .put((byte) (forward.fromClient() ? 1 : 0))
                     .put(forward.command().toByteBuffer())
                     .array());
         }
@@ -76,11 +95,11 @@ sealed interface MemberMessage {
      *
      * @throws IllegalArgumentException if no member of this release sends that
      */
-    static MemberMessage decode(Bytes message) {
+    static PeerMessage decode(Bytes message) {
         ByteBuffer in = message.toByteBuffer();
         try {
             return switch (in.get()) {
-                case 0 -> new News(in.getLong());
+                case 0 -> new Appended(in.getLong(), in.hasRemaining() && in.get() != 0);
                 case 1 -> new Progress(in.getLong());
                 case 2 -> new Forward(in.getLong(), in.getLong(), in.get() != 0, Bytes.copyOf(in));
                 case 3 ->
@@ -88,10 +107,12 @@ sealed interface MemberMessage {
                             in.getLong(),
                             Reason.of(in.get()),
                             StandardCharsets.UTF_8.decode(in).toString());
-                default -> throw new IllegalArgumentException("an unknown kind of message");
+                case 4 -> new Ping();
+                case 5 -> new Pong();
+                default -> throw new IllegalArgumentException("unknown message type");
             };
         } catch (BufferUnderflowException tooShort) {
-            throw new IllegalArgumentException("a message that makes no sense", tooShort);
+            throw new IllegalArgumentException("truncated message", tooShort);
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Tells the machine, on its lane and in this order, of entries, leaders and snapshots, and asks it now and then to make durable what it
  * has. The journal's lane gives, as long as there is room.
  */
-final class Delivery {
+final class EntryDelivery {
     private static final long WAITING_BYTES_MAX = 32 << 20;
     /** What one task does, so that others on the lane get their turn. */
     private static final int STEPS_MAX = 16;
@@ -35,7 +35,7 @@ final class Delivery {
 
         record Leading(long term) implements Step {}
 
-        record Install(SnapshotMeta meta, SnapshotSink sink, Runnable whenDone) implements Step {}
+        record Install(SnapshotMeta meta, SnapshotSink sink, Runnable before, Runnable whenDone) implements Step {}
     }
 
     private final NodeRuntime runtime;
@@ -58,7 +58,7 @@ final class Delivery {
      *
      * @param onRoom wakes the journal's lane, which found no room
      */
-    Delivery(NodeRuntime runtime, ReplicatedStateMachine machine, Runnable onRoom) {
+    EntryDelivery(NodeRuntime runtime, ReplicatedStateMachine machine, Runnable onRoom) {
         this.runtime = runtime;
         this.machine = machine;
         this.onRoom = onRoom;
@@ -99,8 +99,8 @@ final class Delivery {
     }
 
     /** Has a sealed snapshot take the place of the state. */
-    void install(SnapshotMeta meta, SnapshotSink sink, Runnable whenDone) {
-        add(new Step.Install(meta, sink, whenDone));
+    void install(SnapshotMeta meta, SnapshotSink sink, Runnable before, Runnable whenDone) {
+        add(new Step.Install(meta, sink, before, whenDone));
     }
 
     /** The last entry that survives the end of this member's process, as far as the machine has said. */
@@ -144,6 +144,7 @@ final class Delivery {
             machine.onLeading(leading.term());
         } else if (step instanceof Step.Install install) {
             installing = true;
+            install.before().run();
             install.sink().install().whenComplete((nothing, failure) -> installed(install, failure));
         }
     }
@@ -154,7 +155,8 @@ final class Delivery {
             install.whenDone().run();
             signal.raise();
         } else if (!stopped) {
-            runtime.halt("the snapshot of entry " + install.meta().index() + " could not be taken over", failure);
+            runtime.halt(
+                    "cannot install the snapshot of entry " + install.meta().index() + " from the journal", failure);
         }
     }
 

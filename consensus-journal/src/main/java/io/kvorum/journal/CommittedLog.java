@@ -1,6 +1,7 @@
 package io.kvorum.journal;
 
 import io.kvorum.journal.store.Batch;
+import io.kvorum.journal.store.Head;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -13,20 +14,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The entries of the journal on their way to the machine, and what follows from them at once: the members. Journal lane only. */
-final class Sequence {
+/** Passes committed entries to the state machine, and tracks the membership that they define. Journal lane only. */
+final class CommittedLog {
     private final ConsensusContext context;
     private final Proposals proposals;
-    private final Delivery delivery;
+    private final EntryDelivery delivery;
+    private final History history;
     private volatile Membership membership;
     private boolean promised;
     // Raised before entries are handed over, so that a caller that is answered there finds its own write (CON-5)
     private volatile long last;
 
-    Sequence(ConsensusContext context, Proposals proposals, Delivery delivery, AppliedState applied) {
+    CommittedLog(
+            ConsensusContext context,
+            Proposals proposals,
+            EntryDelivery delivery,
+            History history,
+            AppliedState applied) {
         this.context = context;
         this.proposals = proposals;
         this.delivery = delivery;
+        this.history = history;
         this.membership = applied.membership();
         this.last = applied.index();
     }
@@ -49,17 +57,32 @@ final class Sequence {
         return membership.find(member).map(Member::learner).orElse(false);
     }
 
-    /** Hands over what is new in a batch that the journal has. */
-    void take(Batch batch, List<JournalEntry> entries) {
+    /** @throws LostEntriesException if the journal no longer has what this member has applied */
+    void check(Head head) {
+        history.check(head);
+    }
+
+    /**
+     * Fails proposals that can no longer be appended, because an entry of a later epoch is committed. A later epoch in the head does not
+     * prove that: a failover may lose an election that was never confirmed.
+     */
+    void failProposalsOfEarlierEpochs(Optional<MemberId> leader) {
+        long committedEpoch = history.current().epoch();
+        proposals.failAll(epoch -> epoch < committedEpoch, new ProposalFailure.NotLeader(leader));
+    }
+
+    /** Delivers the entries of a durable batch that were not delivered yet. */
+    void commit(Batch batch, List<JournalEntry> entries) {
         if (entries.size() != batch.last() - batch.first() + 1 || batch.first() > last + 1) {
             throw new IllegalArgumentException(entries.size() + " entries from " + batch.first() + " to " + batch.last()
-                    + " do not continue entry " + last);
+                    + " do not follow entry " + last);
         }
         if (!promised) {
             // From now on a journal without entries is not this member's (CON-12)
             context.beforeFirstPromise();
             promised = true;
         }
+        history.advance(batch);
         List<CommittedEntry> committed = new ArrayList<>(entries.size());
         long bytes = 0;
         long index = batch.first();
@@ -83,27 +106,27 @@ final class Sequence {
             case BLANK -> new CommittedEntry.Blank(index, term);
             case MEMBERSHIP -> {
                 MembershipCodec.Change change = MembershipCodec.decodeChange(entry.payload());
-                become(change.membership());
+                setMembership(change.membership());
                 yield new CommittedEntry.MembershipChanged(index, term, change.membership(), change.context());
             }
         };
     }
 
-    /** Goes on behind a snapshot that the machine has taken over. */
+    /** Continues after a snapshot that the state machine has installed. */
     void continueAfter(SnapshotMeta meta) {
-        // Their entries may be in it, where no number tells
-        proposals.failAll(epoch -> true, new ProposalFailure.Unknown("a snapshot took the place of entries"));
-        become(meta.membership());
+        // The snapshot may include their entries
+        proposals.failAll(epoch -> true, new ProposalFailure.Unknown("the member installed a snapshot"));
+        setMembership(meta.membership());
         last = meta.index();
     }
 
-    private void become(Membership now) {
+    private void setMembership(Membership now) {
         membership = now;
-        tellPeers(Optional.empty());
+        updatePeers(Optional.empty());
     }
 
     /** @param known the members as this one was told when it joined */
-    void tellPeers(Optional<Membership> known) {
+    void updatePeers(Optional<Membership> known) {
         context.peers().setPeers(membership.toReach(context.memberId(), known.orElse(Membership.EMPTY)));
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param leader empty while none is known
  */
-record Standing(Role role, Optional<MemberId> leader, long epoch) {
+record LeaderState(Role role, Optional<MemberId> leader, long epoch) {
     boolean leads() {
         return role == Role.LEADER;
     }

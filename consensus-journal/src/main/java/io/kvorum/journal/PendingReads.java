@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Readers who wait to hear where the journal ends. Those who came before one exchange with it share its answer. */
-final class Reads {
+final class PendingReads {
     private static final int WAITING_MAX = 16_384;
 
     private List<CompletableFuture<Long>> waiting = new ArrayList<>();

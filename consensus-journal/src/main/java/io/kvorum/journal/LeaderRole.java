@@ -1,0 +1,168 @@
+package io.kvorum.journal;
+
+import io.kvorum.journal.store.Head;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.consensus.ProposalFailure;
+import io.kvorum.spi.runtime.Clock;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The requests of the leader: it appends queued proposals, or sends a heartbeat. Journal lane only. */
+final class LeaderRole {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderRole.class);
+
+    private final MemberId self;
+    private final Clock clock;
+    private final long beatNanos;
+    private final Leadership leadership;
+    private final CommittedLog log;
+    private final EntryDelivery delivery;
+    private final SnapshotWriter snapshots;
+    private final Proposals proposals;
+    private final PendingReads reads;
+    private final Peers peers;
+    private Optional<PendingBatch> pending = Optional.empty();
+    private boolean founding;
+    private boolean founded;
+    private boolean lastRequestFailed;
+    private long nextBeat;
+    private long token;
+
+    LeaderRole(
+            MemberId self,
+            Clock clock,
+            JournalSettings settings,
+            Leadership leadership,
+            CommittedLog log,
+            EntryDelivery delivery,
+            SnapshotWriter snapshots,
+            Proposals proposals,
+            PendingReads reads,
+            Peers peers) {
+        this.self = self;
+        this.clock = clock;
+        this.beatNanos = settings.beatInterval().toNanos();
+        this.leadership = leadership;
+        this.log = log;
+        this.delivery = delivery;
+        this.snapshots = snapshots;
+        this.proposals = proposals;
+        this.reads = reads;
+        this.peers = peers;
+    }
+
+    /**
+     * This process has won an election.
+     *
+     * @param members those that the epoch begins with, if they are new
+     */
+    void begin(Head raised, long sent, Optional<Membership> members) {
+        LOG.info("elected leader of epoch {}, starting at entry {}", raised.epoch(), raised.last() + 1);
+        token = raised.token();
+        peers.beginEpoch();
+        pending = Optional.of(PendingBatch.first(raised, self, members));
+        founding = members.isPresent();
+        leadership.lead(raised, sent);
+    }
+
+    /** Whether the outcome of an append is not known yet. */
+    boolean isAppending() {
+        return pending.isPresent();
+    }
+
+    /** Whether the journal has the new members that this member began an epoch with. */
+    boolean hasFounded() {
+        return founded;
+    }
+
+    /** Another member may lead by now. */
+    void end() {
+        pending = Optional.empty();
+    }
+
+    /** The last request failed. A database with a full disk refuses only appends, so the next request may be of another kind. */
+    void onFailure() {
+        lastRequestFailed = true;
+    }
+
+    /** The next request, if one is due. */
+    Optional<JournalRequest<?>> turn() {
+        long epoch = leadership.state().epoch();
+        if (pending.isEmpty()) {
+            Optional<Long> successor = log.isVoter(self) ? leadership.transfer().takeTarget(epoch) : Optional.of(0L);
+            if (successor.isPresent()) {
+                return Optional.of(handOver(epoch, successor.get()));
+            }
+            if (delivery.hasRoom()) {
+                // Only the leader proposes membership changes, so each refusal is for this member
+                pending = PendingBatch.next(
+                        proposals,
+                        log,
+                        epoch,
+                        token,
+                        (proposal, reason) -> proposals.fail(proposal.number(), new ProposalFailure.Dropped(reason)));
+            }
+        }
+        long now = clock.nanoseconds();
+        boolean due = now >= nextBeat;
+        if (pending.isEmpty() && !due && !reads.areWaiting()) {
+            return Optional.empty();
+        }
+        reads.begin();
+        Optional<PendingBatch> given = pending.filter(batch -> !lastRequestFailed || !due && !reads.areWaiting());
+        lastRequestFailed = false;
+        return Optional.of(new JournalRequest<>(
+                journal -> given.isPresent()
+                        ? journal.append(given.get().batch())
+                        : due ? journal.beat(epoch) : journal.head(),
+                head -> onHead(head, epoch, now, given, due)));
+    }
+
+    private Optional<JournalRequest<?>> onHead(
+            Head head, long epoch, long sent, Optional<PendingBatch> given, boolean due) {
+        log.check(head);
+        boolean endsWithPending = pending.filter(batch -> batch.isLastIn(head)).isPresent();
+        if (head.epoch() != epoch || head.token() != token || head.last() != log.last() && !endsWithPending) {
+            LOG.info("lost the leadership of epoch {}; the journal is at epoch {}", epoch, head.epoch());
+            end();
+            leadership.resign();
+            return Optional.empty();
+        }
+        if (given.isPresent() || due) {
+            nextBeat = sent + beatNanos;
+        }
+        leadership.lead(head, sent);
+        given.filter(batch -> endsWithPending).ifPresent(batch -> onAppended(batch, head));
+        if (!founding) {
+            // A member that forces a new cluster must not serve before the new membership is in the journal
+            reads.complete(head.last());
+        }
+        return Optional.empty();
+    }
+
+    private void onAppended(PendingBatch done, Head head) {
+        end();
+        founded |= founding;
+        founding = false;
+        log.commit(done.batch(), done.entries());
+        if (done.opensEpoch()) {
+            log.failProposalsOfEarlierEpochs(Optional.of(self));
+            delivery.leading(done.batch().epoch());
+        }
+        peers.announce(log.membership(), new PeerMessage.Appended(head.last(), true));
+        snapshots.appended(head, done.batch().content().length());
+    }
+
+    /** Ends this member's epoch in favour of another one, or of any. */
+    private JournalRequest<Head> handOver(long epoch, long to) {
+        LOG.info("transferring the leadership of epoch {}", epoch);
+        return new JournalRequest<>(journal -> journal.handOver(epoch, to), head -> {
+            leadership.resign();
+            // Makes the followers poll now
+            peers.announce(log.membership(), new PeerMessage.Appended(head.last() + 1, false));
+            return Optional.empty();
+        });
+    }
+}

@@ -1,0 +1,76 @@
+package io.kvorum.journal;
+
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.ConsensusException;
+import io.kvorum.spi.consensus.ProposalFailure;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A leadership transfer in progress. At most one at a time. Any thread. */
+final class LeadershipTransfer {
+    /** @param given epoch that was ended for it; 0 while it waits */
+    private record Transfer(MemberId to, long given, CompletableFuture<Void> result) {}
+
+    private Optional<Transfer> current = Optional.empty();
+
+    synchronized CompletionStage<Void> start(MemberId to) {
+        if (current.isPresent()) {
+            return CompletableFuture.failedFuture(
+                    new ConsensusException(new ProposalFailure.Dropped("another leadership transfer is in progress")));
+        }
+        Transfer transfer = new Transfer(to, 0, new CompletableFuture<>());
+        current = Optional.of(transfer);
+        return transfer.result();
+    }
+
+    /** The member that the leader of {@code epoch} is to give way to, once. */
+    synchronized Optional<Long> takeTarget(long epoch) {
+        if (current.isEmpty() || current.get().given() != 0) {
+            return Optional.empty();
+        }
+        Transfer transfer = current.get();
+        current = Optional.of(new Transfer(transfer.to(), epoch, transfer.result()));
+        return Optional.of(transfer.to().value());
+    }
+
+    /** This member does not lead, so it has nothing to give. */
+    void refuse(Optional<MemberId> leader) {
+        end(false, new ProposalFailure.NotLeader(leader));
+    }
+
+    /**
+     * Completes or fails the transfer when the leader changes.
+     *
+     * @param state a successor begins an epoch of its own, behind the one in which it was named
+     */
+    void observe(LeaderState state) {
+        Optional<Transfer> transfer = given();
+        if (transfer.isPresent() && state.epoch() > transfer.get().given() + 1) {
+            boolean arrived = state.leader().equals(Optional.of(transfer.get().to()));
+            end(true, arrived ? null : new ProposalFailure.Dropped("another member became the leader"));
+        } else if (transfer.isPresent() && state.leader().isEmpty()) {
+            end(true, new ProposalFailure.Dropped("the target member did not become the leader"));
+        }
+    }
+
+    private synchronized Optional<Transfer> given() {
+        return current.filter(transfer -> transfer.given() != 0);
+    }
+
+    private void end(boolean given, @Nullable ProposalFailure failure) {
+        Optional<Transfer> ended;
+        synchronized (this) {
+            ended = current.filter(transfer -> transfer.given() != 0 == given);
+            if (ended.isPresent()) {
+                current = Optional.empty();
+            }
+        }
+        if (failure == null) {
+            ended.ifPresent(transfer -> transfer.result().complete(null));
+        } else {
+            ended.ifPresent(transfer -> transfer.result().completeExceptionally(new ConsensusException(failure)));
+        }
+    }
+}

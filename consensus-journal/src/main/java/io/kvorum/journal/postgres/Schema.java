@@ -1,0 +1,61 @@
+package io.kvorum.journal.postgres;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The names and definitions of the tables.
+ *
+ * <p>Schema version 1 has three tables. Version 2 adds the columns {@code schema_version} and {@code token}, and the table of members.
+ * The statements of version 1 still work on version 2 and leave the tokens of their batches 0, so both releases can run in one cluster.
+ */
+record Schema(String journal, String entries, String snapshots, String members) {
+    /** The value of column {@code schema_version}; a table without that column has version 1. */
+    static final int VERSION = 2;
+    /** The value of column {@code format}: the oldest schema version whose statements may still run on the tables. */
+    static final int OLDEST_COMPATIBLE = 1;
+
+    static Schema withPrefix(String prefix) {
+        return new Schema(prefix + "_journal", prefix + "_entries", prefix + "_snapshots", prefix + "_members");
+    }
+
+    /** The statement that creates each table, by table name. */
+    Map<String, String> create() {
+        Map<String, String> columns = new LinkedHashMap<>();
+        columns.put(
+                entries,
+                "last_index bigint PRIMARY KEY, first_index bigint NOT NULL, epoch bigint NOT NULL, content bytea NOT NULL,"
+                        + " token bigint NOT NULL DEFAULT 0");
+        columns.put(
+                snapshots,
+                "epoch bigint, snapshot_index bigint, piece integer, content bytea NOT NULL,"
+                        + " PRIMARY KEY (epoch, snapshot_index, piece)");
+        columns.put(members, "member bigint PRIMARY KEY, incarnation bigint NOT NULL");
+        columns.put(
+                journal,
+                "id integer PRIMARY KEY, format integer NOT NULL, cluster bigint NOT NULL, epoch bigint NOT NULL,"
+                        + " leader bigint NOT NULL, beat bigint NOT NULL, first_index bigint NOT NULL,"
+                        + " last_index bigint NOT NULL, snapshot_index bigint NOT NULL, snapshot_epoch bigint NOT NULL,"
+                        + " snapshot_about bytea NOT NULL, token bigint NOT NULL DEFAULT 0,"
+                        + " schema_version integer NOT NULL DEFAULT " + VERSION);
+        columns.replaceAll((table, definition) -> "CREATE TABLE IF NOT EXISTS " + table + " (" + definition + ")");
+        return columns;
+    }
+
+    /** The statements that add the columns of version 2 to a table of version 1, by table name. They do not rewrite rows. */
+    Map<String, String> addColumns() {
+        String token = " ADD COLUMN IF NOT EXISTS token bigint NOT NULL DEFAULT 0";
+        Map<String, String> statements = new LinkedHashMap<>();
+        statements.put(
+                journal,
+                "ALTER TABLE " + journal + token + ", ADD COLUMN IF NOT EXISTS schema_version integer NOT NULL DEFAULT "
+                        + VERSION);
+        statements.put(entries, "ALTER TABLE " + entries + token);
+        return statements;
+    }
+
+    List<String> tables() {
+        return List.of(journal, entries, snapshots, members);
+    }
+}

@@ -1,0 +1,150 @@
+package io.kvorum.journal.postgres;
+
+/**
+ * The SQL of a journal. One row holds the head. An append updates that row and inserts a batch in one statement, so the database keeps
+ * the batches in order and fences deposed leaders.
+ */
+final class Statements {
+    /** Part of each query whose result must be current: a pooler can switch to a standby without closing the connection. */
+    static final String IS_PRIMARY = "NOT pg_is_in_recovery() AND current_setting('transaction_read_only') = 'off'";
+
+    private static final int BATCHES_READ_MAX = 1024;
+
+    private final String journal;
+    private final String entries;
+    private final String snapshots;
+    private final String members;
+    /** The columns of a head, for a statement in which the head row is called {@code j}. */
+    private final String head;
+
+    Statements(Schema schema) {
+        this.journal = schema.journal();
+        this.entries = schema.entries();
+        this.snapshots = schema.snapshots();
+        this.members = schema.members();
+        this.head = headWith(tokenOfBatchEndingAt("j.last_index"));
+    }
+
+    private static String headWith(String lastToken) {
+        return IS_PRIMARY + ", j.epoch, j.leader, j.beat, j.first_index, j.last_index, j.snapshot_index, j.token, "
+                + lastToken;
+    }
+
+    private String tokenOfBatchEndingAt(String index) {
+        return "COALESCE((SELECT t.token FROM " + entries + " t WHERE t.last_index = " + index + "), 0)";
+    }
+
+    String insertHead() {
+        return "INSERT INTO " + journal + " VALUES (1, " + Schema.OLDEST_COMPATIBLE
+                + ", ?, 0, 0, 0, ?, ?, 0, 0, '') ON CONFLICT DO NOTHING";
+    }
+
+    String identity() {
+        return "SELECT format, cluster FROM " + journal + " WHERE id = 1";
+    }
+
+    String head() {
+        return "SELECT " + head + " FROM " + journal + " j WHERE id = 1";
+    }
+
+    /** The clock keeps incarnations increasing when a failover has lost a registration. */
+    String register() {
+        return "INSERT INTO " + members + " AS m VALUES (?, CAST(extract(epoch FROM now()) * 1000 AS bigint))"
+                + " ON CONFLICT (member) DO UPDATE SET incarnation = GREATEST(m.incarnation + 1, excluded.incarnation)"
+                + " RETURNING incarnation";
+    }
+
+    String incarnation() {
+        return "SELECT incarnation FROM " + members + " WHERE member = ?";
+    }
+
+    /** Always writes a row. Standbys receive commits in order, so this commit confirms all that the statement has seen. */
+    String durableHead() {
+        return "WITH written AS (INSERT INTO " + members + " AS m VALUES (?, ?) ON CONFLICT (member)"
+                + " DO UPDATE SET incarnation = GREATEST(m.incarnation, excluded.incarnation)) " + head();
+    }
+
+    String lead() {
+        return update("epoch = epoch + 1, beat = beat + 1, leader = ?, token = ?", "epoch = ? AND beat = ?");
+    }
+
+    String beat() {
+        return update("beat = beat + 1", "epoch = ?");
+    }
+
+    String handOver() {
+        return update("epoch = epoch + 1, beat = beat + 1, leader = ?", "epoch = ?");
+    }
+
+    private String update(String assignments, String condition) {
+        return "UPDATE " + journal + " j SET " + assignments + " WHERE id = 1 AND " + condition + " RETURNING " + head;
+    }
+
+    String append() {
+        return "WITH j AS (UPDATE " + journal + " SET last_index = ?, beat = beat + 1"
+                + " WHERE id = 1 AND epoch = ? AND token = ? AND last_index = ? RETURNING *),"
+                + " added AS (INSERT INTO " + entries + " (last_index, first_index, epoch, token, content)"
+                + " SELECT last_index, CAST(? AS bigint), epoch, token, CAST(? AS bytea) FROM j)"
+                + " SELECT " + headWith("j.token") + " FROM j";
+    }
+
+    /**
+     * Returns one row with nulls if there is no batch. The size is limited in the database, because the driver buffers the whole result;
+     * {@code octet_length} does not fetch the content.
+     */
+    String read() {
+        return "SELECT " + IS_PRIMARY + ", b.epoch, b.first_index, b.last_index, b.content, b.token, "
+                + tokenOfBatchEndingAt("b.first_index - 1") + " FROM (SELECT 1) one LEFT JOIN"
+                + " (SELECT e.*, sum(octet_length(content)) OVER (ORDER BY last_index) - octet_length(content) AS bytes_before"
+                + " FROM (SELECT * FROM " + entries + " WHERE last_index >= GREATEST(?, (SELECT first_index FROM "
+                + journal + " WHERE id = 1)) ORDER BY last_index LIMIT " + BATCHES_READ_MAX + ") e) b"
+                + " ON b.bytes_before < ? ORDER BY b.last_index";
+    }
+
+    String storePiece() {
+        return "INSERT INTO " + snapshots + " VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING";
+    }
+
+    /** The previous snapshot stays, as a member may be reading it. */
+    String deleteOldSnapshots() {
+        return "DELETE FROM " + snapshots + " WHERE snapshot_index < (SELECT snapshot_index FROM " + journal
+                + " WHERE id = 1 AND epoch = ?)";
+    }
+
+    String completeSnapshot() {
+        return "UPDATE " + journal + " j SET snapshot_index = s.upto, snapshot_epoch = s.epoch, snapshot_about = ?"
+                + " FROM (SELECT CAST(? AS bigint) AS epoch, CAST(? AS bigint) AS upto) s"
+                + " WHERE id = 1 AND j.epoch = s.epoch AND token = ? AND j.snapshot_index < s.upto AND last_index >= s.upto"
+                + " AND (SELECT count(*) FROM " + snapshots
+                + " p WHERE p.epoch = s.epoch AND p.snapshot_index = s.upto)"
+                + " >= ?";
+    }
+
+    String newestSnapshot() {
+        return "SELECT snapshot_epoch, snapshot_index, snapshot_about FROM " + journal
+                + " WHERE id = 1 AND snapshot_index > 0";
+    }
+
+    String readPiece() {
+        return "SELECT content FROM " + snapshots + " WHERE epoch = ? AND snapshot_index = ? AND piece = ?";
+    }
+
+    String startOfTail() {
+        return "SELECT COALESCE(max(last_index), 0) FROM (SELECT last_index, sum(octet_length(content))"
+                + " OVER (ORDER BY last_index DESC) AS bytes FROM " + entries
+                + " WHERE last_index > ? AND last_index <= ?) tail WHERE bytes > ?";
+    }
+
+    /** A batch is released only when all of its entries may be. */
+    String release() {
+        return "UPDATE " + journal + " SET first_index = GREATEST(first_index, COALESCE((SELECT first_index FROM "
+                + entries + " WHERE last_index > ? ORDER BY last_index LIMIT 1), last_index + 1))"
+                + " WHERE id = 1 AND epoch = ? AND snapshot_index >= ?";
+    }
+
+    /** The last released batch stays, because its token identifies the history that the remaining ones continue. */
+    String deleteReleased() {
+        return "DELETE FROM " + entries + " WHERE last_index < (SELECT first_index - 1 FROM " + journal
+                + " WHERE id = 1)";
+    }
+}

@@ -68,6 +68,7 @@ export function clusterPage() {
     let failure;
     let others = [];
     let unreachable = [];
+    let kvorumVersion = null;
 
     async function read() {
         const [status, list] = await Promise.all([
@@ -75,7 +76,7 @@ export function clusterPage() {
             call('cluster/member/list', {linearizable: false}).catch(() => ({})),
         ]);
         // Drawn again only after a change, so that a button keeps the focus.
-        const now = JSON.stringify([status, list, unreachable]);
+        const now = JSON.stringify([status, list, unreachable, kvorumVersion]);
         if (now !== shown) {
             shown = now;
             draw(status, list.members ?? [], alarmsIn(status));
@@ -90,6 +91,7 @@ export function clusterPage() {
         }
         const series = parse(await answer.text());
         unreachable = withoutConnection(series);
+        kvorumVersion = /server_version="([^"]*)"/.exec(series.get('kvorum_server_version')?.[0].labels)?.[1] ?? null;
         const time = performance.now();
         if (last) {
             PLOTS.forEach(([plot, value]) => plot.add(value(last.series, series, (time - last.time) / 1000)));
@@ -156,7 +158,8 @@ export function clusterPage() {
                         'aria-label': 'Part of the quota',
                     }),
                 ),
-                figure('Version', status.version, `cluster ${hexId(status.header.cluster_id)}`),
+                figure('API version', status.version, `cluster ${hexId(status.header.cluster_id)}`),
+                kvorumVersion && figure('Kvorum version', kvorumVersion, 'of this member'),
             ),
             // Alarms have lines of their own.
             (status.errors ?? [])

@@ -75,7 +75,9 @@ public final class Variables {
         if (invocation.isExact()) {
             log(invocation, "warn", "unrecognized environment variable", name + "=" + value);
         } else {
-            invocation.error().line("Warning: " + name + " is not a variable of this program, and does nothing");
+            invocation
+                    .error()
+                    .line("Warning: " + name + " is not an environment variable of this program and is ignored");
         }
     }
 

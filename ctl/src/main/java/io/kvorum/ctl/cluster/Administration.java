@@ -21,19 +21,23 @@ import java.util.Locale;
 public final class Administration implements Action {
     public static Command alarm() {
         Administration administration = new Administration();
-        return new Command("alarm", "<subcommand>", "Alarms of the members")
+        return new Command("alarm", "<subcommand>", "Manages alarms")
                 .has(
-                        new Command("disarm", "", "Switches all alarms off").runs(administration),
-                        new Command("list", "", "Lists the alarms").runs(administration));
+                        new Command("disarm", "", "Disarms all alarms").runs(administration),
+                        new Command("list", "", "Lists the active alarms").runs(administration));
     }
 
     public static Command downgrade() {
         Administration administration = new Administration();
-        return new Command("downgrade", "<subcommand>", "Prepares the cluster for an older release")
+        return new Command("downgrade", "<subcommand>", "Manages a downgrade of the cluster to an older version")
                 .has(
-                        new Command("cancel", "", "Stops a downgrade that was begun").runs(administration),
-                        new Command("enable", "<TARGET_VERSION>", "Begins a downgrade").runs(administration),
-                        new Command("validate", "<TARGET_VERSION>", "Shows whether a downgrade is possible")
+                        new Command("cancel", "", "Cancels the downgrade in progress").runs(administration),
+                        new Command("enable", "<TARGET_VERSION>", "Starts a downgrade to the target version")
+                                .runs(administration),
+                        new Command(
+                                        "validate",
+                                        "<TARGET_VERSION>",
+                                        "Checks whether the cluster can be downgraded to the target version")
                                 .runs(administration));
     }
 

@@ -15,7 +15,7 @@ import io.kvorum.ctl.text.Durations;
 /** Gives unused space of servers back to their disks, one after the other (T246–T248). */
 public final class Defrag implements Action {
     public static Command command() {
-        return new Command("defrag", "", "Gives unused space back to the disk")
+        return new Command("defrag", "", "Defragments the storage, returning unused space to the file system")
                 .with(Endpoint.clusterFlag())
                 .runs(new Defrag());
     }

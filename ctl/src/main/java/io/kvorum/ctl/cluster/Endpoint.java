@@ -20,24 +20,24 @@ import java.util.List;
 public final class Endpoint implements Action {
     public static Command command() {
         Endpoint endpoint = new Endpoint();
-        return new Command("endpoint", "<subcommand>", "Health and state of each server")
+        return new Command("endpoint", "<subcommand>", "Shows the health and status of endpoints")
                 .withBelow(clusterFlag())
                 .has(
-                        new Command("hashkv", "", "Shows a hash of the keys, by which servers can be compared")
-                                .with(Flag.number("rev", "of the keys as they were at this revision"))
+                        new Command("hashkv", "", "Prints a hash of each endpoint's key history, for comparing members")
+                                .with(Flag.number("rev", "hash the history up to this revision (0 for the latest)"))
                                 .runs(endpoint),
-                        new Command("health", "", "Shows whether servers serve").runs(new EndpointHealth()),
-                        new Command("status", "", "Shows version, size, leader and more")
+                        new Command("health", "", "Checks the health of each endpoint").runs(new EndpointHealth()),
+                        new Command("status", "", "Shows each endpoint's version, database size and Raft state")
                                 .describe(
-                                        "Shows of each server: endpoint, id, version, version of the storage, size, size in use,"
-                                                + " part not in use, quota, whether it is leader, whether it is a learner, term, index,"
-                                                + " applied index, errors, target and state of a downgrade.")
+                                        "Prints for each endpoint: address, member ID, version, storage version, database size, size in use,"
+                                                + " percentage not in use, quota, whether it is the leader, whether it is a learner, Raft term, Raft index,"
+                                                + " applied index, errors, downgrade target version and whether a downgrade is enabled.")
                                 .runs(endpoint));
     }
 
     /** The flag that names all servers at once. */
     static Flag clusterFlag() {
-        return Flag.bool("cluster", "all members of the cluster");
+        return Flag.bool("cluster", "use the endpoints of all cluster members");
     }
 
     @Override

@@ -29,25 +29,23 @@ import java.util.Locale;
 public final class Member implements Action {
     public static Command command() {
         Member member = new Member();
-        return new Command("member", "<subcommand>", "The members of the cluster")
+        return new Command("member", "<subcommand>", "Manages cluster membership")
                 .has(
-                        new Command("add", "<memberName> [options]", "Adds a member")
+                        new Command("add", "<memberName> [options]", "Adds a member to the cluster")
                                 .with(
-                                        Flag.string(
-                                                "peer-urls", "where the other members reach it, with commas between"),
-                                        Flag.bool("learner", "without a vote, until it is promoted"))
+                                        Flag.string("peer-urls", "comma-separated peer URLs of the member"),
+                                        Flag.bool("learner", "add a learner, which does not vote until it is promoted"))
                                 .runs(member),
                         new Command("list", "", "Lists the members")
-                                .describe(
-                                        "Shows of each member: id, whether it has ever started, name, URLs for members,"
-                                                + " URLs for clients, and whether it is a learner.")
+                                .describe("Prints for each member: ID, status (started or unstarted), name, peer URLs,"
+                                        + " client URLs, and whether it is a learner.")
                                 .with(Flag.string(
-                                        "consistency", "l", "l: what the majority knows; s: what this server knows"))
+                                        "consistency", "l", "l for a linearizable read, s for a serializable one"))
                                 .runs(member),
-                        new Command("promote", "<memberID>", "Gives a learner a vote").runs(member),
-                        new Command("remove", "<memberID>", "Removes a member").runs(member),
-                        new Command("update", "<memberID> [options]", "Changes where a member is reached")
-                                .with(Flag.string("peer-urls", "where the other members reach it, with commas between"))
+                        new Command("promote", "<memberID>", "Promotes a learner to a voting member").runs(member),
+                        new Command("remove", "<memberID>", "Removes a member from the cluster").runs(member),
+                        new Command("update", "<memberID> [options]", "Updates a member's peer URLs")
+                                .with(Flag.string("peer-urls", "comma-separated peer URLs of the member"))
                                 .runs(member));
     }
 

@@ -15,10 +15,10 @@ import io.kvorum.ctl.session.EachEndpoint;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.text.Numbers;
 
-/** Makes another member the leader, by asking the present one (T249–T254). */
+/** Transfers leadership to another member, by asking the present one (T249–T254). */
 public final class MoveLeader implements Action {
     public static Command command() {
-        return new Command("move-leader", "<transferee-member-id>", "Makes another member the leader")
+        return new Command("move-leader", "<transferee-member-id>", "Transfers leadership to another member")
                 .runs(new MoveLeader());
     }
 

@@ -32,11 +32,11 @@ public final class Snapshot implements Action {
     private static final int INTERRUPTED = 130;
 
     public static Command command() {
-        return new Command("snapshot", "<subcommand>", "Backups")
-                .has(new Command("save", "<filename>", "Saves all that a server has in a file")
+        return new Command("snapshot", "<subcommand>", "Manages snapshots (backups)")
+                .has(new Command("save", "<filename>", "Saves a snapshot of a member's data to a file")
                         .describe(
-                                "Saves all keys, leases, users and members of one server in a file, from which a new cluster can be"
-                                        + " made.\n\n  etcdctl snapshot save backup.db")
+                                "Saves one member's keys, leases, users and membership to a file, from which a new cluster can be"
+                                        + " restored.\n\n  etcdctl snapshot save backup.db")
                         .runs(new Snapshot()));
     }
 

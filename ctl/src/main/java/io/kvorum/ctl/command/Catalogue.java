@@ -38,7 +38,7 @@ public final class Catalogue {
 
     /** The program with its commands. */
     public static Command root() {
-        return new Command("etcdctl", "", "Talks to a cluster of Kvorum or etcd")
+        return new Command("etcdctl", "", "Command-line client for Kvorum and etcd")
                 .withBelow(flags())
                 .has(
                         Compaction.command().in(KEYS),
@@ -77,32 +77,32 @@ public final class Catalogue {
                     '\0',
                     Kind.STRINGS,
                     "127.0.0.1:2379",
-                    "servers to talk to; any that answers will do",
+                    "endpoints to connect to; any one that responds is used",
                     false),
-            Flag.bool("debug", "show all settings before the command runs"),
-            Flag.string("write-out", "simple", "how to print: fields, json, protobuf, simple or table")
+            Flag.bool("debug", "print all settings before the command runs"),
+            Flag.string("write-out", "simple", "output format: fields, json, protobuf, simple or table")
                     .letter('w'),
-            Flag.bool("hex", "show bytes and ids as hexadecimal digits"),
-            duration("dial-timeout", "2s", "time in which a connection must stand"),
-            duration("command-timeout", "5s", "time that a short command may take"),
-            duration("keepalive-time", "2s", "silence after which a connection is tried"),
-            duration("keepalive-timeout", "6s", "time in which a server must answer that"),
-            Flag.number("max-request-bytes", "largest request to send; 0 for 2 MiB"),
-            Flag.number("max-recv-bytes", "largest answer to take; 0 for 2 GiB"),
-            Flag.bool("insecure-transport", "no TLS unless something else asks for it")
+            Flag.bool("hex", "print keys, values and IDs in hexadecimal"),
+            duration("dial-timeout", "2s", "timeout for establishing a connection"),
+            duration("command-timeout", "5s", "timeout for short-running commands, excluding the dial timeout"),
+            duration("keepalive-time", "2s", "idle time after which a keepalive ping is sent"),
+            duration("keepalive-timeout", "6s", "timeout for the response to a keepalive ping"),
+            Flag.number("max-request-bytes", "maximum request size in bytes; 0 means 2 MiB"),
+            Flag.number("max-recv-bytes", "maximum response size in bytes; 0 means 2 GiB"),
+            Flag.bool("insecure-transport", "connect without TLS unless an https endpoint or a TLS flag requires it")
                     .initially("true"),
-            Flag.bool("insecure-discovery", "take servers without TLS from --discovery-srv")
+            Flag.bool("insecure-discovery", "accept endpoints without TLS from --discovery-srv")
                     .initially("true"),
-            Flag.bool("insecure-skip-tls-verify", "trust any server; for tests only"),
-            Flag.string("cert", "file with the certificate that this client shows"),
-            Flag.string("key", "file with the key of that certificate"),
-            Flag.string("cacert", "file with the authorities whose servers are trusted"),
-            Flag.string("auth-jwt-token", "token to use instead of a login"),
-            Flag.string("user", "name[:password]; the password is asked for if it is missing"),
-            Flag.string("password", "password; --user is the name alone then"),
-            Flag.string("discovery-srv", "domain whose SRV records name the servers")
+            Flag.bool("insecure-skip-tls-verify", "skip verification of the server's certificate; for tests only"),
+            Flag.string("cert", "client certificate file for TLS"),
+            Flag.string("key", "private key file of the client certificate"),
+            Flag.string("cacert", "CA bundle for verifying server certificates"),
+            Flag.string("auth-jwt-token", "authentication token to use instead of a user name and password"),
+            Flag.string("user", "name[:password] for authentication; prompts for the password if it is omitted"),
+            Flag.string("password", "password for authentication; with this flag, --user is only the name"),
+            Flag.string("discovery-srv", "domain whose DNS SRV records list the endpoints")
                     .letter('d'),
-            Flag.string("discovery-srv-name", "what the service is called in these records")
+            Flag.string("discovery-srv-name", "suffix of the service name in the SRV records")
         };
     }
 

@@ -16,13 +16,16 @@ public final class CommandsPage {
 
     /** The page in Markdown. */
     public static String text() {
-        return of(Catalogue.root(), """
+        return of(
+                Catalogue.root(),
+                """
                 # Commands
 
-                `kvorumctl` talks to any cluster of Kvorum or etcd. A link to it with the name `etcdctl` does what etcdctl 3.7 does, to
-                the letter: flags marked \u2020 are unknown there. With `ETCDCTL_API=2` it has the commands of etcd's v2 API.
+                This is the reference for `kvorumctl`, the command-line client for Kvorum and etcd. Run through a link named `etcdctl`, it behaves exactly
+                like etcdctl 3.7, so flags marked \u2020 are not available. With `ETCDCTL_API=2` it offers the commands of etcd's v2 API.
 
-                """, "Each has a variable: `--dial-timeout` is `ETCDCTL_DIAL_TIMEOUT`.\n\n");
+                """,
+                "Each global flag has an environment variable: `--dial-timeout` is `ETCDCTL_DIAL_TIMEOUT`.\n\n");
     }
 
     /**
@@ -43,7 +46,7 @@ public final class CommandsPage {
                     .append(") | ");
             page.append(cell(command.summary())).append(" |\n");
         }
-        page.append("\n## Flags of all commands\n\n").append(aboutFlags);
+        page.append("\n## Global flags\n\n").append(aboutFlags);
         flags(page, root.flags());
         for (Command command : root.commands()) {
             page.append("\n## ").append(command.name()).append("\n\n");

@@ -17,12 +17,9 @@ public final class Completion implements Action {
 
     /** The command, for any program. */
     public static Command command() {
-        return new Command(
-                        "completion",
-                        "[bash|zsh|fish|powershell]",
-                        "Prints a script with which a shell completes commands")
+        return new Command("completion", "[bash|zsh|fish|powershell]", "Prints a shell completion script")
                 .describe("""
-                          Prints a script with which a shell completes commands and flags at the tab key.
+                          Prints a script that adds tab completion of commands and flags to a shell.
 
                             source <(etcdctl completion bash)
                             source <(etcdctl completion zsh)

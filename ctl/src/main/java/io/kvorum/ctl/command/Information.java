@@ -13,11 +13,11 @@ public final class Information implements Action {
 
     /** The command that explains others, for any program. */
     public static Command help() {
-        return new Command("help", "[command]", "Shows how a command is used").runs(new Information());
+        return new Command("help", "[command]", "Shows help for a command").runs(new Information());
     }
 
     static Command options() {
-        return new Command("options", "", "Shows the flags that all commands take").runs(new Information());
+        return new Command("options", "", "Shows the global flags").runs(new Information());
     }
 
     static Command version() {

@@ -14,8 +14,8 @@ import io.kvorum.ctl.text.Numbers;
 /** Forgets old revisions (T130–T135). */
 public final class Compaction implements Action {
     public static Command command() {
-        return new Command("compaction", "[options] <revision>", "Forgets what keys were before a revision")
-                .with(Flag.bool("physical", "wait until the old data is removed"))
+        return new Command("compaction", "[options] <revision>", "Compacts the key history up to a revision")
+                .with(Flag.bool("physical", "wait until the compacted revisions are removed from the storage"))
                 .runs(new Compaction());
     }
 

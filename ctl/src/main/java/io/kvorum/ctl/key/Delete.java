@@ -21,12 +21,12 @@ public final class Delete implements Action {
     private static final long TIME_TO_THINK = 2_000_000_000;
 
     public static Command command() {
-        return new Command("del", "[options] <key> [range_end]", "Removes a key, or the keys of a range")
+        return new Command("del", "[options] <key> [range_end]", "Deletes a key or a range of keys")
                 .with(
-                        Flag.bool("prefix", "all keys that begin with <key>"),
-                        Flag.bool("prev-kv", "show what the keys were"),
-                        Flag.bool("from-key", "all keys from <key> to the last"),
-                        Flag.bool("range", "do not wait before keys up to [range_end] are removed"))
+                        Flag.bool("prefix", "delete all keys with the prefix <key>"),
+                        Flag.bool("prev-kv", "print the deleted key-value pairs"),
+                        Flag.bool("from-key", "delete all keys greater than or equal to <key>"),
+                        Flag.bool("range", "delete the range up to [range_end] without the warning and its delay"))
                 .runs(new Delete());
     }
 
@@ -42,7 +42,7 @@ public final class Delete implements Action {
     private static DeleteRangeResponse ask(Session session, DeleteRangeRequest request, Invocation invocation) {
         try (Progress progress = new Progress(invocation)) {
             if (!request.getRangeEnd().isEmpty()) {
-                progress.waitFor("Removing keys");
+                progress.waitFor("Deleting keys");
             }
             return session.ask("etcdserverpb.KV/DeleteRange", request, DeleteRangeResponse.parser());
         }

@@ -22,19 +22,19 @@ public final class Put implements Action {
     private static final String ARGUMENTS = "put command needs 1 argument and input from stdin or 2 arguments";
 
     public static Command command() {
-        return new Command("put", "[options] <key> <value>", "Writes a key")
+        return new Command("put", "[options] <key> <value>", "Sets the value of a key")
                 .describe("""
-                          Writes a value to a key. Without <value>, it is read from standard input.
+                          Sets the value of a key. If <value> is omitted, it is read from standard input.
 
                           A value that begins with '-' needs '--' before it:
 
                             etcdctl put <key> -- <value>\
                           """)
                 .with(
-                        Flag.string("lease", "0", "id of the lease with which the key ends"),
-                        Flag.bool("prev-kv", "show what the key was before"),
-                        Flag.bool("ignore-value", "keep the value that the key has"),
-                        Flag.bool("ignore-lease", "keep the lease that the key has"),
+                        Flag.string("lease", "0", "lease ID in hexadecimal; the key expires with the lease"),
+                        Flag.bool("prev-kv", "print the previous key-value pair"),
+                        Flag.bool("ignore-value", "keep the key's current value"),
+                        Flag.bool("ignore-lease", "keep the key's current lease"),
                         Flag.string("from-file", "read the value from this file; - for standard input")
                                 .ours())
                 .runs(new Put());
@@ -74,7 +74,7 @@ public final class Put implements Action {
         boolean isInFile = !invocation.isExact() && line.isGiven("from-file");
         if (line.words().size() > 1) {
             if (isInFile) {
-                throw Failure.badArguments("the value is given twice: as an argument and by --from-file");
+                throw Failure.badArguments("pass the value either as an argument or with --from-file, not both");
             }
             return Text.message(line.words().get(1));
         }

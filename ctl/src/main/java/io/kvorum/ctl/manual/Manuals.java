@@ -11,10 +11,10 @@ public final class Manuals {
     private static final int DATE = 10;
 
     private static final String DESCRIPTION = """
-            Talks to any cluster of Kvorum or etcd. Called by the name etcdctl, for instance by a link, it does what etcdctl 3.7 does, to
-            the letter, and nothing else. With ETCDCTL_API=2 it has the commands of etcd's v2 API.
+            Command-line client for Kvorum and etcd. Run under the name etcdctl, for example through a link, it behaves exactly like
+            etcdctl 3.7, without Kvorum's additions. With ETCDCTL_API=2 it offers the commands of etcd's v2 API.
 
-            A beginning of a command's name will do if no other begins so.
+            A command name may be abbreviated to any unique prefix.
 
               kvorumctl put greeting hello
               kvorumctl --endpoints=10.0.0.1:2379,10.0.0.2:2379 get --prefix greet
@@ -22,13 +22,13 @@ public final class Manuals {
 
     private static final List<String> MORE = List.of("""
             environment
-            Each flag of all commands has a variable: ETCDCTL_DIAL_TIMEOUT is --dial-timeout. Both at once are refused.
+            Each global flag has an environment variable: ETCDCTL_DIAL_TIMEOUT is --dial-timeout. Setting both is an error.
 
-            KVORUMCTL_JAVA_OPTS: more flags for the Java that runs the program. JAVA_HOME: which Java that is. NO_COLOR: no colours.
+            KVORUMCTL_JAVA_OPTS adds JVM options. JAVA_HOME selects the Java installation. NO_COLOR disables colours.
             """, """
             exit status
-            0 if the command has done its work, 1 if a server has refused it or none answers, 2 without a connection or a login, 3 for
-            input that cannot be read, 4 for what is not supported, 5 if it was interrupted, 128 for wrong arguments.
+            0 on success, 1 if a server rejected the request or none responded, 2 if connecting or logging in failed, 3 for
+            invalid input, 4 for an unsupported feature, 5 if the command was interrupted, 128 for invalid arguments.
             """, "see also\nkvorum(8), kvorumutl(1)");
 
     private Manuals() {}

@@ -40,7 +40,7 @@ public final class ProgramManual {
         page.section("synopsis").usage(program, "[flags] <command> [flags] [arguments]");
         page.section("description").text(description);
         if (!root.flags().isEmpty()) {
-            page.section("options").text("All commands take these flags.");
+            page.section("options").text("These flags apply to all commands.");
             flags(root.flags());
         }
         page.section("commands");
@@ -80,7 +80,7 @@ public final class ProgramManual {
                     || flag.initial().equals("0");
             page.item(
                     letter + "--" + flag.name() + value,
-                    flag.description() + (isUsual ? "" : " (" + flag.initial() + " if it is not given)"));
+                    flag.description() + (isUsual ? "" : " (" + flag.initial() + " by default)"));
         }
     }
 

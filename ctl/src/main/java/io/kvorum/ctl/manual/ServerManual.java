@@ -15,11 +15,11 @@ final class ServerManual {
 
     /** The source of the page. */
     static String source(String settings, String version, String date) {
-        ManualPage page = new ManualPage("kvorum", 8, "member of a cluster that etcd clients use", version, date);
+        ManualPage page = new ManualPage("kvorum", 8, "etcd-compatible key-value store server", version, date);
         page.section("synopsis").usage("kvorum", "[--SETTING=VALUE ...]");
         page.section("description").text("""
-                Starts a member, by default alone, on port 2379, with its data in default.etcd below the present directory. It serves
-                the API of etcd, and ends on SIGTERM.
+                Starts a member. By default it forms a single-member cluster on port 2379, with its data in ./default.etcd. It serves
+                the etcd API and shuts down gracefully on SIGTERM.
                 """);
         StringBuilder paragraph = new StringBuilder();
         for (String line : settings.lines().skip(1).toList()) {

@@ -40,7 +40,7 @@ public final class MetricsReader {
         try {
             page = (HttpURLConnection) URI.create(address).toURL().openConnection();
         } catch (IllegalArgumentException | ClassCastException wrong) {
-            throw new IOException("no address of a web page", wrong);
+            throw new IOException("not an HTTP URL", wrong);
         }
         if (page instanceof HttpsURLConnection secure && tls != null) {
             secure.setSSLSocketFactory(tls);

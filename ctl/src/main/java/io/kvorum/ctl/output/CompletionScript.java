@@ -31,7 +31,7 @@ public final class CompletionScript {
         for (Flag flag : root.flags()) {
             flags.put("--" + flag.name(), flag.description());
         }
-        flags.put("--help", "how a command is used");
+        flags.put("--help", "show help for a command");
     }
 
     private void collect(Command command, String path, List<Flag> general) {

@@ -72,13 +72,13 @@ final class Commands {
     /** Runs a line; its exit status. Flags on the line take the place of those of the shell. */
     int run(TypedLine line, InputStream in, Output out, Output error, Surroundings process) {
         if (!line.operator().isEmpty()) {
-            error.line("Error: this shell has no \"" + line.operator() + "\"; in quotes it is a text");
+            error.line("Error: this shell does not support \"" + line.operator() + "\"; quote it to use it as text");
             return Failure.BAD_ARGUMENTS;
         }
         List<String> words = line.texts();
         Command command = choose(words).command();
         if (command.name().equals("shell")) {
-            error.line("Error: this is the shell");
+            error.line("Error: already in the shell");
             return Failure.BAD_ARGUMENTS;
         }
         Invocation invocation = new Invocation(

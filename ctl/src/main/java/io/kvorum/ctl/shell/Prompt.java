@@ -33,8 +33,8 @@ final class Prompt {
     private static final Map<String, String> OWN = new LinkedHashMap<>();
 
     static {
-        OWN.put("unwatch", "Ends a watch by its number, or all");
-        OWN.put("exit", "Leaves the shell, as Ctrl-D does");
+        OWN.put("unwatch", "Cancels the watch with the given number, or all watches");
+        OWN.put("exit", "Exits the shell, like Ctrl-D");
     }
 
     private final Commands commands;
@@ -54,7 +54,7 @@ final class Prompt {
             Terminal terminal = opened.terminal();
             LineReader reader = reader(terminal);
             String prompt = String.join(",", commands.connection().endpoints()) + "> ";
-            terminal.writer().println("Commands of " + invocation.program() + "; \"help\" lists them, Ctrl-D leaves.");
+            terminal.writer().println("Commands of " + invocation.program() + "; \"help\" lists them, Ctrl-D exits.");
             while (true) {
                 try {
                     TypedLine line = TypedLine.of(reader.readLine(prompt));
@@ -157,7 +157,7 @@ final class Prompt {
     private void watch(TypedLine line, LineReader reader) {
         ForegroundCommand command = command(reader.getTerminal(), new Above(reader));
         int number = watches.add(String.join(" ", line.texts()), command);
-        reader.getTerminal().writer().println("watch " + number + " has begun; \"unwatch " + number + "\" ends it");
+        reader.getTerminal().writer().println("watch " + number + " started; \"unwatch " + number + "\" cancels it");
         command.start("watch " + number, (out, error, process) -> {
             commands.run(line, InputStream.nullInputStream(), out, error, process);
             watches.remove(number);

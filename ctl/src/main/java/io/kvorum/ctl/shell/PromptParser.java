@@ -17,7 +17,7 @@ final class PromptParser implements Parser {
         }
         TypedLine typed = TypedLine.of(line);
         if (typed.isOpen()) {
-            throw new EOFError(-1, -1, "a quotation has no end", "quote");
+            throw new EOFError(-1, -1, "unterminated quote", "quote");
         }
         return new Cursor(line, cursor, typed.texts(), typed.words().size() - 1, new Word("", cursor, cursor, '\0'));
     }

@@ -51,13 +51,13 @@ final class Script {
             if (status != 0) {
                 failed = status;
                 if (!goesOn) {
-                    invocation.error().line("line " + number + " has failed; the lines after it were not run");
+                    invocation.error().line("line " + number + " failed; the remaining lines were not run");
                     return status;
                 }
             }
         }
         if (!lines.toString().isBlank()) {
-            invocation.error().line("Error: a quotation that begins in the last lines has no end");
+            invocation.error().line("Error: unterminated quote at the end of the input");
             return io.kvorum.ctl.cli.Failure.INVALID_INPUT;
         }
         return failed;

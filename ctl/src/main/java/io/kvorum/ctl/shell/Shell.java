@@ -11,22 +11,22 @@ import io.kvorum.ctl.server.ServerPool;
 /** Runs many commands on one connection. */
 public final class Shell implements Action {
     public static Command command() {
-        return new Command("shell", "", "Reads commands, at a prompt or from standard input")
+        return new Command("shell", "", "Runs commands interactively or from standard input")
                 .describe("""
-                          Reads commands without the name of this program, and runs them on one connection. The flags that it
-                          is started with count for all of them.
+                          Reads commands, without the program name, and runs them on one connection. The global flags
+                          given to the shell apply to every command.
 
                             put greeting "Hello, world"
                             get --prefix gree
 
-                          At a terminal, the tab key completes commands, flags and keys; values may have several lines in
-                          quotes. "watch" goes on beside the prompt until "unwatch". Ctrl-C ends a command, Ctrl-D the shell.
-                          Lines are kept in ~/.local/state/kvorumctl/history, but for those with passwords.
+                          In a terminal, Tab completes commands, flags and keys, and a quoted value may span several
+                          lines. "watch" runs in the background until "unwatch". Ctrl-C cancels a command; Ctrl-D exits.
+                          History is saved in ~/.local/state/kvorumctl/history, except for lines with passwords.
 
-                          Without a terminal, it reads commands from standard input, and ends at the first that fails.
-                          Quotes and backslashes are those of sh; # begins a comment.\
+                          Without a terminal, it reads commands from standard input, and stops at the first failure.
+                          Quotes and backslashes work as in sh; # starts a comment.\
                           """)
-                .with(Flag.bool("keep-going", "run what follows a command that has failed, too"))
+                .with(Flag.bool("keep-going", "continue after a command fails"))
                 .runs(new Shell())
                 .ours();
     }

@@ -99,7 +99,7 @@ final class ClusterObserver implements AutoCloseable {
     /** The list of the last time will do while no member answers. */
     private void learnMembers() {
         List<String> known = new ArrayList<>(places.values());
-        ServerFailure failure = new ServerFailure("", "no server answers at " + String.join(", ", endpoints));
+        ServerFailure failure = new ServerFailure("", "no server responds at " + String.join(", ", endpoints));
         for (String endpoint : known) {
             try {
                 List<Member> learnt = new ArrayList<>(server(endpoint)
@@ -132,9 +132,9 @@ final class ClusterObserver implements AutoCloseable {
                     places.put(member.getID(), endpoint);
                     return answer(member, endpoint, status, pages);
                 }
-                problem = "is not the one at " + endpoint;
+                problem = "is not the member that responds at " + endpoint;
             } catch (ServerFailure silent) {
-                problem = "does not answer at " + endpoint;
+                problem = "does not respond at " + endpoint;
             }
         }
         return new Answer(member, null, candidates.isEmpty() ? "" : candidates.get(0), problem, "");
@@ -144,13 +144,13 @@ final class ClusterObserver implements AutoCloseable {
         MetricsPage page = pages.getOrDefault(Long.toHexString(member.getID()), NO_METRICS);
         String problem = "";
         if (metrics.areListed()) {
-            problem = page == NO_METRICS ? "no --metrics-url has its metrics" : "";
+            problem = page == NO_METRICS ? "no --metrics-url serves its metrics" : "";
         } else {
             try {
                 page = metrics.read(endpoint);
             } catch (IOException unread) {
                 problem = "no metrics at " + metrics.of(endpoint) + ": " + unread.getMessage()
-                        + "; --metrics-url says where they are";
+                        + "; set their location with --metrics-url";
             }
         }
         return new Answer(member, new MemberSample(System.nanoTime(), status, page), endpoint, "", problem);
@@ -181,8 +181,8 @@ final class ClusterObserver implements AutoCloseable {
             MemberSample sample = answer.sample;
             if (sample == null) {
                 warnings.add(name + " " + answer.problem);
-                figures.add(
-                        new MemberFigures(member.getID(), name, answer.endpoint, MemberFigures.OFFLINE, "", Map.of()));
+                figures.add(new MemberFigures(
+                        member.getID(), name, answer.endpoint, MemberFigures.OFFLINE, "", "", Map.of()));
                 continue;
             }
             StatusResponse status = sample.status();
@@ -200,6 +200,7 @@ final class ClusterObserver implements AutoCloseable {
                     answer.endpoint,
                     role(status),
                     status.getVersion(),
+                    sample.page().label("kvorum_server_version", "server_version"),
                     histories
                             .computeIfAbsent(member.getID(), first -> new MemberHistory())
                             .values(sample)));

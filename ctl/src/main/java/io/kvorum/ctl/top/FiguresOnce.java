@@ -47,6 +47,9 @@ final class FiguresOnce {
             one.addProperty("endpoint", member.endpoint());
             one.addProperty("role", member.role());
             one.addProperty("version", member.version());
+            if (!member.kvorumVersion().isEmpty()) {
+                one.addProperty("kvorumVersion", member.kvorumVersion());
+            }
             for (Measure measure : Measure.values()) {
                 double value = member.value(measure);
                 if (!Double.isNaN(value)) {

@@ -108,7 +108,7 @@ final class LiveScreen {
     private List<String> lines(Screen screen) {
         synchronized (frames) {
             String wrong = problem;
-            return screen.lines(frames, wrong.isEmpty() ? "q: leave" : wrong + "   q: leave");
+            return screen.lines(frames, wrong.isEmpty() ? "q: quit" : wrong + "   q: quit");
         }
     }
 

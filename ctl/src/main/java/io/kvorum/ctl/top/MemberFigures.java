@@ -7,9 +7,17 @@ import java.util.Map;
  *
  * @param role {@code leader}, {@code follower}, {@code learner}, or {@link #OFFLINE}
  * @param version empty if it does not answer
+ * @param kvorumVersion empty for etcd, and if the metrics are not available
  * @param values what it does not tell is missing
  */
-record MemberFigures(long id, String name, String endpoint, String role, String version, Map<Measure, Double> values) {
+record MemberFigures(
+        long id,
+        String name,
+        String endpoint,
+        String role,
+        String version,
+        String kvorumVersion,
+        Map<Measure, Double> values) {
     /** The role of a member that does not answer. */
     static final String OFFLINE = "offline";
 

@@ -30,7 +30,8 @@ final class MetricsAddresses {
         for (String address : given) {
             Matcher parts = ADDRESS.matcher(address);
             if (!parts.matches()) {
-                throw Failure.badArguments("--metrics-url: \"" + address + "\" is no address; http://HOST:PORT is one");
+                throw Failure.badArguments(
+                        "--metrics-url: \"" + address + "\" is not a valid URL; use http://HOST:PORT");
             }
             String scheme = parts.group(1) == null ? "http://" : parts.group(1);
             String end = (parts.group(3) == null ? "" : parts.group(3))

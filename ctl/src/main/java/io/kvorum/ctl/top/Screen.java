@@ -100,6 +100,14 @@ final class Screen {
         if (now.leases() >= 0) {
             parts.add(now.leases() + (now.leases() == 1 ? " lease" : " leases"));
         }
+        List<String> versions = now.members().stream()
+                .map(MemberFigures::kvorumVersion)
+                .filter(version -> !version.isEmpty())
+                .distinct()
+                .toList();
+        if (!versions.isEmpty()) {
+            parts.add("Kvorum " + String.join(", ", versions));
+        }
         String members = number == 1 ? "1 member" : number + " members";
         StringBuilder title =
                 new StringBuilder(members + (leader.isEmpty() ? ", no leader" : ", " + leader + " leads"));
@@ -214,7 +222,7 @@ final class Screen {
         List<String> heading() {
             StringBuilder names = new StringBuilder(ink.faint(padded(hidden > 0 ? "+ " + hidden + " more" : "")));
             StringBuilder roles = new StringBuilder(ink.faint(padded("role")));
-            StringBuilder versions = new StringBuilder(ink.faint(padded("version")));
+            StringBuilder versions = new StringBuilder(ink.faint(padded("API version")));
             for (MemberFigures member : members) {
                 names.append(ink.strong(cell(name(member.name()))));
                 String role = cell(member.role());

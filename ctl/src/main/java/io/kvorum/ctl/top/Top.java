@@ -23,28 +23,28 @@ public final class Top implements Action {
     private static final long SHORTEST_INTERVAL = SECOND / 5;
 
     public static Command command() {
-        return new Command("top", "", "Shows what the members do, live")
+        return new Command("top", "", "Shows live statistics of all members")
                 .describe("""
-                          Shows all members in the whole window: which one leads, requests and events a second, latencies,
-                          sizes, alarms. It is renewed every two seconds; q leaves. Without a terminal, and with --once, it
+                          Shows a full-screen view of all members: the leader, requests and events per second, latencies,
+                          sizes and alarms. It refreshes every two seconds; q quits. Without a terminal, or with --once, it
                           prints one table.
 
                             etcdctl top --endpoints=10.0.0.1:2379
                             etcdctl top --once -w json
 
-                          Latencies are those of the last ten intervals; "request" needs members with --metrics=extensive.
-                          "clients" are the connections of Kvorum, and the open streams of etcd, which does not count
-                          connections. Metrics come from the port for clients, or from --metrics-url.\
+                          Latencies cover the last ten intervals; "request" requires --metrics=extensive on the members.
+                          "clients" counts connections for Kvorum, and open streams for etcd, which does not count
+                          connections. Metrics are read from the client port, or from --metrics-url.\
                           """)
                 .with(
-                        Flag.bool("once", "print one table"),
-                        new Flag("interval", '\0', Kind.DURATION, "2s", "time between two looks", false),
+                        Flag.bool("once", "print one table and exit"),
+                        new Flag("interval", '\0', Kind.DURATION, "2s", "refresh interval", false),
                         new Flag(
                                 "metrics-url",
                                 '\0',
                                 Kind.STRINGS,
                                 "",
-                                "where the metrics are; http://:2381 is this port on each member's host",
+                                "URLs of the metrics endpoints; http://:2381 means that port on each member's host",
                                 false))
                 .runs(new Top())
                 .ours();
@@ -52,7 +52,7 @@ public final class Top implements Action {
 
     @Override
     public void run(CommandLine line, Invocation invocation) {
-        Failure.require(line.words().isEmpty(), "top takes no arguments; --endpoints names the cluster");
+        Failure.require(line.words().isEmpty(), "top takes no arguments; select the cluster with --endpoints");
         Variables.apply(line, invocation);
         ConnectionFlags flags = ConnectionFlags.of(line, invocation);
         Printer printer = Session.printer(line, invocation);

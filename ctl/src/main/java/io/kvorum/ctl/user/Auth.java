@@ -24,11 +24,11 @@ public final class Auth implements Action {
 
     public static Command command() {
         Auth auth = new Auth();
-        return new Command("auth", "<subcommand>", "Whether users have to log in")
+        return new Command("auth", "<subcommand>", "Enables or disables authentication")
                 .has(
-                        new Command("disable", "", "Lets everybody do everything").runs(auth),
-                        new Command("enable", "", "Demands that users log in").runs(auth),
-                        new Command("status", "", "Shows whether users have to log in").runs(auth));
+                        new Command("disable", "", "Disables authentication").runs(auth),
+                        new Command("enable", "", "Enables authentication").runs(auth),
+                        new Command("status", "", "Shows whether authentication is enabled").runs(auth));
     }
 
     @Override

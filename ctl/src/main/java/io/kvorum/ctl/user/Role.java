@@ -33,27 +33,30 @@ import java.util.Locale;
 public final class Role implements Action {
     public static Command command() {
         Role role = new Role();
-        return new Command("role", "<subcommand>", "Roles, which say what users may do")
+        return new Command("role", "<subcommand>", "Manages roles and their permissions")
                 .has(
                         new Command("add", "<role name>", "Adds a role").runs(role),
                         new Command("delete", "<role name>", "Deletes a role").runs(role),
-                        new Command("get", "<role name>", "Shows what a role permits").runs(role),
+                        new Command("get", "<role name>", "Shows a role's permissions").runs(role),
                         new Command(
                                         "grant-permission",
                                         "[options] <role name> <permission type> <key> [endkey]",
-                                        "Permits read, write or readwrite of keys")
+                                        "Grants a role read, write or readwrite permission on a key or range")
                                 .with(rangeFlags())
                                 .runs(role),
                         new Command("list", "", "Lists all roles").runs(role),
-                        new Command("revoke-permission", "<role name> <key> [endkey]", "Takes a permission back")
+                        new Command(
+                                        "revoke-permission",
+                                        "<role name> <key> [endkey]",
+                                        "Revokes a permission from a role")
                                 .with(rangeFlags())
                                 .runs(role));
     }
 
     private static Flag[] rangeFlags() {
         return new Flag[] {
-            Flag.bool("prefix", "all keys that begin with <key>"),
-            Flag.bool("from-key", "all keys from <key> to the last")
+            Flag.bool("prefix", "apply to all keys with the prefix <key>"),
+            Flag.bool("from-key", "apply to all keys greater than or equal to <key>")
         };
     }
 

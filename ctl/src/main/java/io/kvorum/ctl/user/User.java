@@ -35,30 +35,32 @@ public final class User implements Action {
 
     public static Command command() {
         User user = new User();
-        return new Command("user", "<subcommand>", "Users")
+        return new Command("user", "<subcommand>", "Manages users")
                 .has(
                         new Command("add", "<user name or user:password> [options]", "Adds a user")
                                 .with(
                                         Flag.bool(
                                                         "interactive",
-                                                        "ask for the password; =false reads it from standard input")
+                                                        "prompt for the password; =false reads it from standard input")
                                                 .initially("true"),
-                                        Flag.string("new-user-password", "the password"),
-                                        Flag.bool("no-password", "without a password: for logins by certificate"))
+                                        Flag.string("new-user-password", "password of the new user"),
+                                        Flag.bool(
+                                                "no-password",
+                                                "create a user without a password, for certificate authentication"))
                                 .runs(user),
                         new Command("delete", "<user name>", "Deletes a user").runs(user),
-                        new Command("get", "<user name> [options]", "Shows the roles of a user")
-                                .with(Flag.bool("detail", "show what the roles permit, too"))
+                        new Command("get", "<user name> [options]", "Shows a user's roles")
+                                .with(Flag.bool("detail", "also show the permissions of each role"))
                                 .runs(user),
-                        new Command("grant-role", "<user name> <role name>", "Gives a user a role").runs(user),
+                        new Command("grant-role", "<user name> <role name>", "Grants a role to a user").runs(user),
                         new Command("list", "", "Lists all users").runs(user),
-                        new Command("passwd", "<user name> [options]", "Changes the password of a user")
+                        new Command("passwd", "<user name> [options]", "Changes a user's password")
                                 .with(Flag.bool(
                                                 "interactive",
-                                                "ask for the password; =false reads it from standard input")
+                                                "prompt for the password; =false reads it from standard input")
                                         .initially("true"))
                                 .runs(user),
-                        new Command("revoke-role", "<user name> <role name>", "Takes a role from a user").runs(user));
+                        new Command("revoke-role", "<user name> <role name>", "Revokes a role from a user").runs(user));
     }
 
     @Override

@@ -128,7 +128,7 @@ public final class V2 {
         if (command.equals("backup")) {
             throw new Failure(
                     Failure.ERROR,
-                    " backup reads the data directory of an etcd that is stopped. For a running cluster:"
+                    " backup is not supported: it reads the data directory of a stopped etcd. For a running cluster use:"
                             + " ETCDCTL_API=3 etcdctl snapshot save FILE");
         }
         Http http = connect(global, command);

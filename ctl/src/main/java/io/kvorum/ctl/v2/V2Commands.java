@@ -16,44 +16,44 @@ final class V2Commands {
         ALL.put(
                 "backup",
                 "|data-dir= wal-dir= backup-dir= backup-wal-dir= with-v3|copies the data directory of an etcd");
-        ALL.put("cluster-health", "|forever|shows whether the members serve");
-        ALL.put("mk", "<key> <value>|in-order ttl#|makes a key");
-        ALL.put("mkdir", "<key>|ttl#|makes a directory");
+        ALL.put("cluster-health", "|forever|checks the health of the members");
+        ALL.put("mk", "<key> <value>|in-order ttl#|creates a key");
+        ALL.put("mkdir", "<key>|ttl#|creates a directory");
         ALL.put("rm", "<key>|dir recursive with-value= with-index#|removes a key or a directory");
         ALL.put("rmdir", "<key>||removes a key or an empty directory");
         ALL.put("get", "<key>|sort quorum|shows the value of a key");
-        ALL.put("ls", "[key]|sort recursive p quorum|shows what is in a directory");
-        ALL.put("set", "<key> <value>|ttl# swap-with-value= swap-with-index#|writes a key");
-        ALL.put("setdir", "<key>|ttl#|makes a directory, or changes its lifetime");
-        ALL.put("update", "<key> <value>|ttl#|writes a key that is there");
-        ALL.put("updatedir", "<key>|ttl#|changes the lifetime of a directory");
-        ALL.put("watch", "<key>|forever after-index# recursive|shows the next change of a key");
+        ALL.put("ls", "[key]|sort recursive p quorum|lists a directory");
+        ALL.put("set", "<key> <value>|ttl# swap-with-value= swap-with-index#|sets the value of a key");
+        ALL.put("setdir", "<key>|ttl#|creates a directory or updates its TTL");
+        ALL.put("update", "<key> <value>|ttl#|updates an existing key");
+        ALL.put("updatedir", "<key>|ttl#|updates the TTL of a directory");
+        ALL.put("watch", "<key>|forever after-index# recursive|waits for the next change of a key");
         ALL.put(
                 "exec-watch",
                 "<key> <command> [args...]|after-index# recursive|runs a program for each change of a key");
-        ALL.put("member", "||members of the cluster");
+        ALL.put("member", "||manages cluster membership");
         ALL.put("member list", "||lists the members");
         ALL.put("member add", "<name> <peerURL>||adds a member");
         ALL.put("member remove", "<memberID>||removes a member");
-        ALL.put("member update", "<memberID> <peerURLs>||changes where a member is reached");
-        ALL.put("user", "||users");
+        ALL.put("member update", "<memberID> <peerURLs>||updates a member's peer URLs");
+        ALL.put("user", "||manages users");
         ALL.put("user add", "<user>||adds a user");
         ALL.put("user get", "<user>||shows the roles of a user");
         ALL.put("user list", "||lists all users");
         ALL.put("user remove", "<user>||removes a user");
-        ALL.put("user grant", "<user>|roles=|gives a user roles");
-        ALL.put("user revoke", "<user>|roles=|takes roles from a user");
+        ALL.put("user grant", "<user>|roles=|grants roles to a user");
+        ALL.put("user revoke", "<user>|roles=|revokes roles from a user");
         ALL.put("user passwd", "<user>||changes the password of a user");
-        ALL.put("role", "||roles");
+        ALL.put("role", "||manages roles");
         ALL.put("role add", "<role>||adds a role");
-        ALL.put("role get", "<role>||shows what a role permits");
+        ALL.put("role get", "<role>||shows a role's permissions");
         ALL.put("role list", "||lists all roles");
         ALL.put("role remove", "<role>||removes a role");
-        ALL.put("role grant", "<role>|path= read write readwrite rw|permits a role to read or write a path");
-        ALL.put("role revoke", "<role>|path= read write readwrite rw|takes a permission back");
-        ALL.put("auth", "||whether users have to log in");
-        ALL.put("auth enable", "||demands that users log in");
-        ALL.put("auth disable", "||lets everybody do everything");
+        ALL.put("role grant", "<role>|path= read write readwrite rw|grants a role read or write permission on a path");
+        ALL.put("role revoke", "<role>|path= read write readwrite rw|revokes a permission from a role");
+        ALL.put("auth", "||enables or disables authentication");
+        ALL.put("auth enable", "||enables authentication");
+        ALL.put("auth disable", "||disables authentication");
     }
 
     private V2Commands() {}
@@ -93,7 +93,7 @@ final class V2Commands {
                 line(text, command);
             }
         }
-        return text.append("\nThese are the commands of etcd's v2 API. ETCDCTL_API=3 chooses the present ones.\n")
+        return text.append("\nThese are the commands of etcd's v2 API. ETCDCTL_API=3 selects the v3 commands.\n")
                 .toString();
     }
 

@@ -22,7 +22,14 @@ final class ScreenTest {
                 }
             }
             String role = i == 0 ? "leader" : i == 1 ? MemberFigures.OFFLINE : "follower";
-            members.add(new MemberFigures(i, "infra-member-" + i, "h:2379", role, i == 1 ? "" : "3.7.1", values));
+            members.add(new MemberFigures(
+                    i,
+                    "infra-member-" + i,
+                    "h:2379",
+                    role,
+                    i == 1 ? "" : "3.7.1",
+                    i == 1 ? "" : "1." + i % 4 + ".0",
+                    values));
         }
         return new ClusterFigures(members, 123_456, 7, 1000, 3, List.of(warnings));
     }
@@ -33,16 +40,16 @@ final class ScreenTest {
     void theWindowIsFilledAndNeverExceeded(int columns, int rows, int members) {
         List<ClusterFigures> course = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
-            course.add(cluster(members, "infra-member-1 does not answer at h:2379"));
+            course.add(cluster(members, "infra-member-1 does not respond at h:2379"));
         }
-        List<String> lines = new Screen(columns, rows, Ink.PLAIN).lines(course, "q: leave");
+        List<String> lines = new Screen(columns, rows, Ink.PLAIN).lines(course, "q: quit");
         assertThat(lines).hasSize(rows).last().asString().startsWith("q");
         assertThat(lines).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(columns));
     }
 
     @Test
     void sevenMembersFitTheSmallestTerminal() {
-        List<String> lines = new Screen(80, 24, Ink.PLAIN).lines(List.of(cluster(7)), "q: leave");
+        List<String> lines = new Screen(80, 24, Ink.PLAIN).lines(List.of(cluster(7)), "q: quit");
         assertThat(String.join("\n", lines))
                 .contains("7 members, infra-member-0 leads   revision 123456   term 7   1000 keys")
                 .contains("…ember-0 …ember-1 …ember-2 …ember-3 …ember-4 …ember-5 …ember-6")
@@ -50,6 +57,11 @@ final class ScreenTest {
                 .contains("log sync p99      123 ms        -   369 ms")
                 .contains("db in use         2.1 GB        -   2.1 GB")
                 .contains("clients");
+    }
+
+    @Test
+    void theTitleListsTheKvorumVersionsThatRun() {
+        assertThat(Screen.plain(cluster(5)).get(0)).endsWith("   Kvorum 1.0.0, 1.2.0, 1.3.0");
     }
 
     @Test

@@ -24,10 +24,13 @@ public final class Release {
 
     /** Its name, and the number that grows when it keeps more kinds of data than releases before. */
     public static String own() {
-        return "Kvorum "
-                + Optional.ofNullable(Release.class.getPackage().getImplementationVersion())
-                        .orElse("development build")
-                + " (data version " + EngineRows.DATA_VERSION + ")";
+        return "Kvorum " + version() + " (data version " + EngineRows.DATA_VERSION + ")";
+    }
+
+    /** Kvorum's own version, from the manifest of its jar. */
+    public static String version() {
+        return Optional.ofNullable(Release.class.getPackage().getImplementationVersion())
+                .orElse("development build");
     }
 
     private static String platform() {

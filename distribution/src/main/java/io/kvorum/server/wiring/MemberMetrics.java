@@ -35,6 +35,12 @@ final class MemberMetrics {
                 () -> 1,
                 "server_go_version",
                 Release.javaVersion());
+        metrics.gauge(
+                "kvorum_server_version",
+                "Always 1; the label is Kvorum's own version. etcd_server_version has the version of the API.",
+                () -> 1,
+                "server_version",
+                Release.version());
         metrics.gauge("etcd_server_quota_backend_bytes", "Current backend storage quota size in bytes.", () -> quota);
         metrics.gauge(
                 "etcd_mvcc_db_total_size_in_bytes",

@@ -2,6 +2,7 @@ package io.kvorum.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.server.config.Release;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
@@ -90,6 +91,13 @@ final class ConsoleClusterIT {
 
     private static boolean alarms() {
         return store().call("maintenance/alarm", Map.of("action", "GET")).has("alarms");
+    }
+
+    @Test
+    void bothVersionsAreShown() {
+        open(cluster.leader());
+        browser.see(Release.ETCD_VERSION);
+        browser.see(Release.version());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kvorum.e2e.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.server.config.Release;
 import io.kvorum.server.process.EmbeddedServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class TerminalIT {
             terminal.see("> ").type("ge\tdi\ton\t\r").see("dir/one").see("1\n2");
             terminal.see("> ")
                     .type("watch dir/ --prefix --rev=1\r")
-                    .see("watch 1 has begun")
+                    .see("watch 1 started")
                     .see("PUT\ndir/one\n1\n2");
             terminal.see("> ").type("lock L\r").see("L/").type(CTRL_C).see("> ");
             terminal.type("put dir/two 3 --lease=x\r")
@@ -79,6 +80,13 @@ final class TerminalIT {
     }
 
     @Test
+    void topShowsKvorumsVersionBesideTheApis() throws Exception {
+        try (TerminalSession terminal = new TerminalSession(home, "top", "--once", "--endpoints=" + endpoint)) {
+            terminal.see("Kvorum " + Release.version()).see("API version").see(Release.ETCD_VERSION);
+        }
+    }
+
+    @Test
     void topIsLeftByAKey() throws Exception {
         for (String key : new String[] {"q", CTRL_C}) {
             try (TerminalSession terminal =
@@ -86,7 +94,7 @@ final class TerminalIT {
                 terminal.see("1 member, ")
                         .see("leader")
                         .see("puts/s")
-                        .see("q: leave")
+                        .see("q: quit")
                         .type(key);
                 assertThat(terminal.status()).isZero();
             }

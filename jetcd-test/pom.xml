@@ -18,10 +18,19 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-junit</artifactId>
       <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
+    <!-- Not passed on: with JUnit Jupiter on the class path, Surefire silently skips JUnit 4 and TestNG tests -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

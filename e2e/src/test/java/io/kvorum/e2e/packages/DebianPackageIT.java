@@ -16,10 +16,19 @@ final class DebianPackageIT {
             sed -i 's/^Version: .*/Version: 99.0/' next/DEBIAN/control &&
             dpkg-deb --root-owner-group -Znone --build next next.deb""";
 
+    private static final String OTHER_UNITS = """
+            cd /etc/systemd/system &&
+            printf '[Service]\\nExecStart=/bin/true\\n[Install]\\nWantedBy=multi-user.target\\n' | tee etcd.service >other.service &&
+            printf '[Socket]\\nListenStream=127.0.0.1:2379\\n' >other.socket &&
+            systemctl daemon-reload""";
+
+    private static final String STATE = "systemctl is-enabled kvorum; systemctl is-active kvorum || true";
+
     @Test
     void aMemberIsInstalledUpgradedRemovedAndPurged(@TempDir Path folder) throws IOException {
         try (MachineCopy machine = new MachineCopy(folder, List.of(Packages.file("kvorum_*_all.deb")))) {
             machine.run("rm -f /usr/sbin/policy-rc.d"); // by which images of machines forbid that services start
+            machine.run("systemctl disable etcd || true");
             machine.run("dpkg --install /packages/kvorum_*.deb");
             assertThat(machine.run("systemctl is-active kvorum")).isEqualTo("active");
             assertThat(machine.run("systemctl is-enabled kvorum")).isEqualTo("enabled");
@@ -52,6 +61,29 @@ final class DebianPackageIT {
                             machine.run(
                                     "find /etc /usr /var -not -path '/var/log/*' -name '*kvorum*' -newer /packages/kvorum_*.deb"))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void theServiceStaysDisabledBesideAnEtcd(@TempDir Path folder) throws IOException {
+        try (MachineCopy machine = new MachineCopy(folder, List.of(Packages.file("kvorum_*_all.deb")))) {
+            machine.run("rm -f /usr/sbin/policy-rc.d");
+            // These come first on the path, so the installations skip building the startup caches.
+            machine.run("for name in kvorum kvorumctl kvorumutl; do ln -s /bin/true /usr/sbin/$name; done");
+            machine.run(OTHER_UNITS);
+            machine.run(NEXT_RELEASE);
+
+            // An etcd that is down now, but starts at the next boot.
+            machine.run("systemctl enable etcd");
+            assertThat(machine.run("dpkg --install /packages/kvorum_*.deb")).contains("systemctl enable --now kvorum");
+            assertThat(machine.run(STATE)).isEqualTo("disabled\ninactive");
+            machine.run("dpkg --install /packages/next.deb");
+            assertThat(machine.run(STATE)).as("after an upgrade").isEqualTo("disabled\ninactive");
+
+            // An etcd that is not a service of that name, such as a static pod.
+            machine.run("dpkg --purge kvorum && systemctl disable etcd && systemctl start other.socket");
+            machine.run("dpkg --install /packages/kvorum_*.deb");
+            assertThat(machine.run(STATE)).isEqualTo("disabled\ninactive");
         }
     }
 }

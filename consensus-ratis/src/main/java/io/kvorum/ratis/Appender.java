@@ -36,24 +36,24 @@ final class Appender extends LogAppenderBase {
     private static final Duration LONG_RETRY_DELAY = Duration.ofSeconds(1);
 
     /** A request that is not answered yet. */
-    private record Sent(
+    private record InFlight(
             AppendEntriesRequestProto request,
             long next,
             long atNanos,
             CompletableFuture<AppendEntriesReplyProto> reply) {}
 
-    private final Replication replication;
+    private final ReplicationContext replication;
     private final MemberId id;
-    private Optional<Sent> underWay = Optional.empty();
+    private Optional<InFlight> inFlight = Optional.empty();
     private Optional<CompletableFuture<Long>> snapshot = Optional.empty();
-    private long toldCommit = -1;
+    private long sentCommit = -1;
     private long lastSentNanos;
     private long pausedUntilNanos;
     private volatile boolean asked;
     /** Ratis' own signal is lost if nobody waits for it at that moment. */
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore wakeUp = new Semaphore(0);
 
-    Appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Replication replication) {
+    Appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, ReplicationContext replication) {
         super(division, leader, follower);
         this.replication = replication;
         this.id = Configuration.memberId(follower.getId());
@@ -99,8 +99,8 @@ final class Appender extends LogAppenderBase {
                 }
                 long pause = Math.max(
                         1_000_000, lastSentNanos + replication.heartbeat().toNanos() - now);
-                if (news.tryAcquire(Math.min(pause, waitNanos(now)), TimeUnit.NANOSECONDS)) {
-                    news.drainPermits();
+                if (wakeUp.tryAcquire(Math.min(pause, waitNanos(now)), TimeUnit.NANOSECONDS)) {
+                    wakeUp.drainPermits();
                 }
                 getLeaderState().checkHealth(getFollower());
             }
@@ -111,8 +111,8 @@ final class Appender extends LogAppenderBase {
 
     @Override
     public void notifyLogAppender() {
-        if (news.availablePermits() == 0) {
-            news.release();
+        if (wakeUp.availablePermits() == 0) {
+            wakeUp.release();
         }
     }
 
@@ -123,14 +123,14 @@ final class Appender extends LogAppenderBase {
     /** Does what can be done without waiting. */
     private void step(long now) throws RaftLogIOException {
         while (isRunning()) {
-            if (underWay.isPresent() && underWay.get().reply().isDone()) {
-                Sent sent = underWay.get();
-                underWay = Optional.empty();
-                take(sent);
+            if (inFlight.isPresent() && inFlight.get().reply().isDone()) {
+                InFlight sent = inFlight.get();
+                inFlight = Optional.empty();
+                handleResponse(sent);
             }
             boolean due =
                     asked || now - lastSentNanos >= replication.heartbeat().toNanos();
-            if (underWay.isPresent() || snapshot.isPresent() || now < pausedUntilNanos) {
+            if (inFlight.isPresent() || snapshot.isPresent() || now < pausedUntilNanos) {
                 if (due) {
                     keepAlive(now);
                 }
@@ -145,11 +145,11 @@ final class Appender extends LogAppenderBase {
                 keepAlive(now);
                 pause(LONG_RETRY_DELAY);
             } else if (hasAppendEntries() && isBehindLog()) {
-                LOG.info("member {} needs entries that the log no longer has: it gets a snapshot", id);
+                LOG.info("sending a snapshot to member {}: the entries it needs have been purged from the log", id);
                 CompletableFuture<Long> sending = replication.snapshots().send(id);
                 snapshot = Optional.of(sending);
                 sending.whenComplete((index, failure) -> notifyLogAppender());
-            } else if (hasAppendEntries() || due || hasCommitNews()) {
+            } else if (hasAppendEntries() || due || hasNewCommit()) {
                 send(now);
             } else {
                 return;
@@ -176,15 +176,15 @@ final class Appender extends LogAppenderBase {
     }
 
     /** Whether the follower could apply more than it was told. */
-    private boolean hasCommitNews() {
-        return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getNextIndex() - 1) > toldCommit;
+    private boolean hasNewCommit() {
+        return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getNextIndex() - 1) > sentCommit;
     }
 
     private void send(long now) throws RaftLogIOException {
         long next = getFollower().getNextIndex();
         List<LogEntryProto> entries = entries(next);
         AppendEntriesRequestProto request = request(entries, previous(next));
-        underWay = Optional.of(new Sent(request, next, now, call(request, now)));
+        inFlight = Optional.of(new InFlight(request, next, now, call(request, now)));
     }
 
     private List<LogEntryProto> entries(long next) throws RaftLogIOException {
@@ -216,8 +216,8 @@ final class Appender extends LogAppenderBase {
         lastSentNanos = now;
         getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
         CompletableFuture<AppendEntriesReplyProto> reply =
-                ((PeerRpc) getServerRpc()).append(request, replication.patience());
-        reply.whenComplete((answer, failure) -> notifyLogAppender());
+                ((PeerRpc) getServerRpc()).append(request, replication.timeout());
+        reply.whenComplete((response, failure) -> notifyLogAppender());
         return reply;
     }
 
@@ -226,15 +226,15 @@ final class Appender extends LogAppenderBase {
         AppendEntriesRequestProto request = request(List.of(), Optional.empty()).toBuilder()
                 .setLeaderCommit(-1)
                 .build();
-        call(request, now).whenComplete((answer, failure) -> {
+        call(request, now).whenComplete((response, failure) -> {
             if (failure == null) {
-                hear(request, answer, now);
+                recordResponse(request, response, now);
             }
         });
     }
 
     /** Notes what every answer says. Any thread. */
-    private void hear(AppendEntriesRequestProto request, AppendEntriesReplyProto reply, long sentNanos) {
+    private void recordResponse(AppendEntriesRequestProto request, AppendEntriesReplyProto reply, long sentNanos) {
         getFollower().updateLastRpcResponseTime();
         if (reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
             onFollowerTerm(reply.getTerm());
@@ -242,7 +242,7 @@ final class Appender extends LogAppenderBase {
         }
         replication
                 .followers()
-                .answered(
+                .onResponse(
                         id,
                         request.getLeaderTerm(),
                         sentNanos,
@@ -251,7 +251,7 @@ final class Appender extends LogAppenderBase {
         replication.confirmed().run();
     }
 
-    private void take(Sent sent) {
+    private void handleResponse(InFlight sent) {
         if (sent.reply().isCompletedExceptionally()) {
             pause(RETRY_DELAY);
             return;
@@ -260,7 +260,7 @@ final class Appender extends LogAppenderBase {
         AppendEntriesRequestProto request = sent.request();
         if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
             long next = sent.next() + request.getEntriesCount();
-            toldCommit = Math.min(request.getLeaderCommit(), next - 1);
+            sentCommit = Math.min(request.getLeaderCommit(), next - 1);
             getFollower().updateMatchIndex(next - 1);
             getFollower().updateNextIndex(next);
             getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
@@ -270,7 +270,7 @@ final class Appender extends LogAppenderBase {
             // The same request again would get the same answer
             getFollower().setNextIndex(Math.max(0, wanted == sent.next() ? wanted - 1 : wanted));
         }
-        hear(request, reply, sent.atNanos());
+        recordResponse(request, reply, sent.atNanos());
     }
 
     private void endSnapshot(CompletableFuture<Long> sending) {

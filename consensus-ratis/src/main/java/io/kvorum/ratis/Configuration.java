@@ -26,7 +26,7 @@ import org.apache.ratis.server.RaftConfiguration;
  * @param learners members that only follow in Ratis
  * @param version the priority of all members. Ratis takes over a configuration only if ids or priorities differ
  */
-record Configuration(List<MemberId> voters, List<MemberId> learners, int version, Carried carried) {
+record Configuration(List<MemberId> voters, List<MemberId> learners, int version, Payload payload) {
     /**
      * What Ratis carries for Kvorum.
      *
@@ -34,16 +34,16 @@ record Configuration(List<MemberId> voters, List<MemberId> learners, int version
      * @param change whether a change of membership was asked for, or Ratis only got to know members
      * @param context why it changed
      */
-    record Carried(long term, boolean change, Membership membership, Bytes context) {}
+    record Payload(long term, boolean change, Membership membership, Bytes context) {}
 
     /** That of a new cluster. */
     static Configuration founding(Membership founders) {
         return new Configuration(
-                founders.voters(), founders.learners(), 0, new Carried(0, false, founders, Bytes.EMPTY));
+                founders.voters(), founders.learners(), 0, new Payload(0, false, founders, Bytes.EMPTY));
     }
 
     /** The next one, with those members that Ratis knows already, in their present roles. */
-    Configuration next(Carried wanted, Predicate<MemberId> known) {
+    Configuration next(Payload wanted, Predicate<MemberId> known) {
         return new Configuration(
                 wanted.membership().voters().stream().filter(known).toList(),
                 wanted.membership().learners().stream().filter(known).toList(),
@@ -71,11 +71,11 @@ record Configuration(List<MemberId> voters, List<MemberId> learners, int version
 
     private List<RaftPeer> peers(List<MemberId> ids, RaftPeerRole role) {
         String text = Base64.getEncoder()
-                .encodeToString(MembershipCodec.encode(carried).toByteArray());
+                .encodeToString(MembershipCodec.encode(payload).toByteArray());
         return ids.stream()
                 .map(id -> RaftPeer.newBuilder()
                         .setId(peerId(id))
-                        .setAddress(carried.membership()
+                        .setAddress(payload.membership()
                                 .find(id)
                                 .map(Member::peerUrls)
                                 .map(List::toString)
@@ -136,25 +136,25 @@ record Configuration(List<MemberId> voters, List<MemberId> learners, int version
                         peer -> Optional.ofNullable(peer.getAdminAddress()).orElse(""));
     }
 
-    private interface Reading<P, T> {
+    private interface Accessor<P, T> {
         T of(P peer);
     }
 
     private static <P> Optional<Configuration> of(
             Collection<P> voters,
             Collection<P> learners,
-            Reading<P, MemberId> id,
-            Reading<P, Integer> priority,
-            Reading<P, String> text) {
+            Accessor<P, MemberId> id,
+            Accessor<P, Integer> priority,
+            Accessor<P, String> text) {
         for (P peer : voters) {
-            String carried = text.of(peer);
-            if (!carried.isEmpty()) {
+            String payload = text.of(peer);
+            if (!payload.isEmpty()) {
                 return Optional.of(new Configuration(
                         voters.stream().map(id::of).sorted().toList(),
                         learners.stream().map(id::of).sorted().toList(),
                         priority.of(peer),
-                        MembershipCodec.decodeCarried(
-                                Bytes.wrap(Base64.getDecoder().decode(carried)))));
+                        MembershipCodec.decodePayload(
+                                Bytes.wrap(Base64.getDecoder().decode(payload)))));
             }
         }
         return Optional.empty();

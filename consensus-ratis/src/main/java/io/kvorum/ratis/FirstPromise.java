@@ -3,25 +3,28 @@ package io.kvorum.ratis;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.ConsensusContext;
 
-/** Has it noted that others rely on this member, before they do: with a vote, an acknowledgement or an entry. Any thread. */
+/** Calls {@code beforeFirstPromise} once, before the first vote, acknowledgement or entry (CON-12). Thread-safe. */
 final class FirstPromise {
     private final ConsensusContext context;
-    private volatile boolean given;
+    private volatile boolean recorded;
 
     FirstPromise(ConsensusContext context) {
         this.context = context;
     }
 
-    /** @throws ComponentException if it cannot be noted; the member stops then */
+    /** @throws ComponentException if that fails; the member halts */
     void give() {
-        if (!given) {
+        if (!recorded) {
             try {
                 context.beforeFirstPromise();
             } catch (ComponentException failure) {
-                context.runtime().halt("it cannot be noted that others rely on this member", failure);
+                context.runtime()
+                        .halt(
+                                "cannot record in the data directory that this member has started to vote. Check the disk",
+                                failure);
                 throw failure;
             }
-            given = true;
+            recorded = true;
         }
     }
 }

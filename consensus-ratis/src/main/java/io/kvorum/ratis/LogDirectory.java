@@ -150,7 +150,7 @@ final class LogDirectory {
     Optional<LogEntryProto> lastConfiguration() {
         Deque<LogEntryProto> found = new ArrayDeque<>();
         founders().ifPresent(found::add);
-        read(current.resolve("raft-meta.conf")).map(LogDirectory::parse).ifPresent(found::add);
+        read(current.resolve("raft-meta.conf")).map(this::parse).ifPresent(found::add);
         for (Path segment : segments()) {
             read(segment, entry -> {
                 if (entry.hasConfigurationEntry()) {
@@ -174,8 +174,7 @@ final class LogDirectory {
                     entries);
         } catch (IOException damaged) {
             throw new ComponentException(
-                    "the log of Ratis cannot be read: " + segment + ": " + damaged.getMessage()
-                            + ". If other members are well, remove this one and add a new one",
+                    "cannot read the Ratis log segment " + segment + ": " + damaged.getMessage() + ". " + REMEDY,
                     damaged);
         }
     }
@@ -197,7 +196,7 @@ final class LogDirectory {
      * Makes the log fit the noted snapshot, which the state now has. A log that agrees with it stays, as its later entries may have been
      * acknowledged; any other is discarded (Raft paper, section 7). May be repeated after a crash.
      */
-    void continueBehind(AppliedState snapshot) {
+    void continueAfter(AppliedState snapshot) {
         if (!agreesWith(Indexes.toRatis(snapshot.index()), snapshot.term())) {
             read(root.resolve("snapshot"))
                     .filter(note -> note.length > Long.BYTES)
@@ -242,14 +241,14 @@ final class LogDirectory {
     }
 
     Optional<LogEntryProto> founders() {
-        return read(root.resolve("founders")).map(LogDirectory::parse);
+        return read(root.resolve("founders")).map(this::parse);
     }
 
-    private static LogEntryProto parse(byte[] configuration) {
+    private LogEntryProto parse(byte[] configuration) {
         try {
             return LogEntryProto.parseFrom(configuration);
         } catch (IOException damaged) {
-            throw new ComponentException("a configuration of Ratis is damaged", damaged);
+            throw new ComponentException("a Ratis configuration file in " + root + " is damaged. " + REMEDY, damaged);
         }
     }
 

@@ -18,20 +18,20 @@ import java.util.List;
 final class MembershipCodec {
     private MembershipCodec() {}
 
-    static Bytes encode(Configuration.Carried carried) {
+    static Bytes encode(Configuration.Payload payload) {
         return written(out -> {
-            out.writeLong(carried.term());
-            out.writeBoolean(carried.change());
-            write(out, carried.membership());
-            out.write(carried.context().toByteArray());
+            out.writeLong(payload.term());
+            out.writeBoolean(payload.change());
+            write(out, payload.membership());
+            out.write(payload.context().toByteArray());
         });
     }
 
-    static Configuration.Carried decodeCarried(Bytes encoded) {
+    static Configuration.Payload decodePayload(Bytes encoded) {
         return read(encoded, in -> {
             long term = in.readLong();
             boolean change = in.readBoolean();
-            return new Configuration.Carried(term, change, membership(in), Bytes.wrap(in.readAllBytes()));
+            return new Configuration.Payload(term, change, membership(in), Bytes.wrap(in.readAllBytes()));
         });
     }
 
@@ -95,7 +95,7 @@ final class MembershipCodec {
     }
 
     /** Reads from memory, which may end too early. */
-    private interface Reading<T> {
+    private interface Accessor<T> {
         T from(DataInputStream in) throws IOException;
     }
 
@@ -109,11 +109,11 @@ final class MembershipCodec {
         return Bytes.wrap(bytes.toByteArray());
     }
 
-    private static <T> T read(Bytes encoded, Reading<T> reading) {
+    private static <T> T read(Bytes encoded, Accessor<T> reading) {
         try {
             return reading.from(new DataInputStream(new ByteArrayInputStream(encoded.toByteArray())));
         } catch (IOException tooShort) {
-            throw new IllegalArgumentException("a membership ends too early", tooShort);
+            throw new IllegalArgumentException("truncated membership record", tooShort);
         }
     }
 }

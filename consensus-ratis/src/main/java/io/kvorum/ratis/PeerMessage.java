@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** What members ask one another: a byte that says what it is, and the content. */
+/** A request between members: one byte for the type, then the content. */
 final class PeerMessage {
-    /** What is asked. */
+    /** The request type. */
     enum Kind {
         VOTE(0),
         APPEND(1),
@@ -49,14 +49,14 @@ final class PeerMessage {
                 .array());
     }
 
-    /** @throws IllegalArgumentException if no member of this release asks that */
+    /** @throws IllegalArgumentException if this release does not know the type */
     static Kind kind(Bytes message) {
         for (Kind kind : Kind.ALL) {
             if (!message.isEmpty() && message.get(0) == kind.code) {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("an unknown kind of message");
+        throw new IllegalArgumentException("unknown message type");
     }
 
     static ByteBuffer content(Bytes message) {

@@ -21,7 +21,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** What other members ask. Ratis may wait for the disk or for its locks, so it is asked on a lane and not on threads of the transport. */
+/** Handles requests from other members. Ratis may block on the disk or on its locks, so it is called on a lane, not on a transport thread. */
 final class PeerRequests implements PeerReceiver {
     static final String CHANNEL = "ratis";
 
@@ -30,7 +30,7 @@ final class PeerRequests implements PeerReceiver {
     private final DirectorySync sync;
     private final Supplier<Optional<RatisNode>> node;
     private final Proposals proposals;
-    private final Reads reads;
+    private final ReadIndexRequests reads;
     private final SnapshotReceiver snapshots;
     private final Metrics.Counter refused;
 
@@ -40,7 +40,7 @@ final class PeerRequests implements PeerReceiver {
             DirectorySync sync,
             Supplier<Optional<RatisNode>> node,
             Proposals proposals,
-            Reads reads,
+            ReadIndexRequests reads,
             SnapshotReceiver snapshots,
             Metrics metrics) {
         this.lane = lane;
@@ -50,8 +50,9 @@ final class PeerRequests implements PeerReceiver {
         this.proposals = proposals;
         this.reads = reads;
         this.snapshots = snapshots;
-        this.refused =
-                metrics.counter("kvorum_ratis_requests_refused_total", "Requests of other members that made no sense.");
+        this.refused = metrics.counter(
+                "kvorum_ratis_requests_refused_total",
+                "Requests from other members that were rejected as invalid or could not be handled.");
     }
 
     @Override
@@ -62,7 +63,7 @@ final class PeerRequests implements PeerReceiver {
     @Override
     public CompletionStage<SnapshotSink> onSnapshot(MemberId from, Bytes head) {
         try {
-            return snapshots.begin(SnapshotHead.decode(head));
+            return snapshots.begin(SnapshotHeader.decode(head));
         } catch (IllegalArgumentException unreadable) {
             refused.increment();
             return CompletableFuture.failedFuture(unreadable);
@@ -71,41 +72,41 @@ final class PeerRequests implements PeerReceiver {
 
     @Override
     public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
-        CompletableFuture<Bytes> answer = new CompletableFuture<>();
+        CompletableFuture<Bytes> response = new CompletableFuture<>();
         if (from.isEmpty()
                 || !lane.offer(() -> {
                     try {
-                        answer(from.get(), request).whenComplete((bytes, failure) -> {
+                        handle(from.get(), request).whenComplete((bytes, failure) -> {
                             if (failure == null) {
-                                answer.complete(bytes);
+                                response.complete(bytes);
                             } else {
-                                answer.completeExceptionally(failure);
+                                response.completeExceptionally(failure);
                             }
                         });
                     } catch (IOException | RuntimeException failure) {
                         refused.increment();
-                        answer.completeExceptionally(failure);
+                        response.completeExceptionally(failure);
                     }
                 })) {
-            answer.completeExceptionally(new IllegalStateException("this member has too much to do"));
+            response.completeExceptionally(new IllegalStateException("this member is overloaded"));
         }
-        return answer;
+        return response;
     }
 
-    private CompletableFuture<Bytes> answer(MemberId from, Bytes request) throws IOException {
+    private CompletableFuture<Bytes> handle(MemberId from, Bytes request) throws IOException {
         ByteBuffer content = PeerMessage.content(request.isEmpty() ? Bytes.wrap(new byte[] {-1}) : request);
-        RatisNode running = node.get().orElseThrow(() -> new IOException("this member starts or stops"));
+        RatisNode running = node.get().orElseThrow(() -> new IOException("this member is starting or stopping"));
         try {
             return switch (PeerMessage.kind(request)) {
                 case VOTE -> vote(from, running, RequestVoteRequestProto.parseFrom(content));
                 case APPEND -> append(from, running, AppendEntriesRequestProto.parseFrom(content));
                 case CAMPAIGN -> campaign(from, running, StartLeaderElectionRequestProto.parseFrom(content));
-                case PROPOSE -> proposals.takeOver(from, content);
-                case READ -> reads.askHere(running).thenApply(Reads::encode);
+                case PROPOSE -> proposals.acceptForwarded(from, content);
+                case READ -> reads.readAsLeader(running).thenApply(ReadIndexRequests::encode);
                 case INSTALL -> snapshots.install(content.getLong()).thenApply(done -> Bytes.EMPTY);
             };
         } catch (BufferUnderflowException tooShort) {
-            throw new IllegalArgumentException("a request that ends too early", tooShort);
+            throw new IllegalArgumentException("truncated request", tooShort);
         }
     }
 
@@ -136,14 +137,14 @@ final class PeerRequests implements PeerReceiver {
         return CompletableFuture.completedFuture(encode(running.server().startLeaderElection(request)));
     }
 
-    /** The transport knows who asks; Ratis believes what the request says. */
+    /** The transport has identified the sender; Ratis trusts the id in the request. */
     private static void require(MemberId from, RaftRpcRequestProto header) {
         if (!RaftPeerId.valueOf(header.getRequestorId()).equals(Configuration.peerId(from))) {
-            throw new IllegalArgumentException("a request in the name of another member");
+            throw new IllegalArgumentException("the request names another member as its sender");
         }
     }
 
-    private static Bytes encode(MessageLite answer) {
-        return Bytes.wrap(answer.toByteArray());
+    private static Bytes encode(MessageLite response) {
+        return Bytes.wrap(response.toByteArray());
     }
 }

@@ -26,7 +26,7 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** What Ratis asks other members, by Kvorum's transport between members. What they ask comes in by {@link PeerRequests}. */
+/** Sends Ratis' requests over Kvorum's peer transport. Incoming requests are handled by {@link PeerRequests}. */
 final class PeerRpc implements RaftServerRpc {
     private final RpcType type;
     private final PeerChannel channel;
@@ -34,7 +34,7 @@ final class PeerRpc implements RaftServerRpc {
     private final DirectorySync sync;
     private final Duration timeout;
 
-    /** @param timeout after it an answer is not waited for any more */
+    /** @param timeout for a response */
     PeerRpc(RpcType type, PeerChannel channel, FirstPromise promise, DirectorySync sync, Duration timeout) {
         this.type = type;
         this.channel = channel;
@@ -45,7 +45,7 @@ final class PeerRpc implements RaftServerRpc {
 
     /** Reads an answer. */
     private interface Parser<T> {
-        T parse(ByteBuffer answer) throws IOException;
+        T parse(ByteBuffer response) throws IOException;
     }
 
     @Override
@@ -69,12 +69,12 @@ final class PeerRpc implements RaftServerRpc {
                 StartLeaderElectionReplyProto::parseFrom));
     }
 
-    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request, Duration patience) {
+    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request, Duration timeout) {
         return ask(
                 request.getServerRequest(),
                 PeerMessage.Kind.APPEND,
                 request,
-                patience,
+                timeout,
                 AppendEntriesReplyProto::parseFrom);
     }
 
@@ -82,30 +82,30 @@ final class PeerRpc implements RaftServerRpc {
             RaftRpcRequestProto header,
             PeerMessage.Kind kind,
             MessageLite request,
-            Duration patience,
+            Duration timeout,
             Parser<T> parser) {
         PeerTarget to = new PeerTarget.Known(Configuration.memberId(RaftPeerId.valueOf(header.getReplyId())));
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        channel.call(to, PeerMessage.encode(kind, request), patience).whenComplete((bytes, failure) -> {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        channel.call(to, PeerMessage.encode(kind, request), timeout).whenComplete((bytes, failure) -> {
             if (failure != null) {
-                answer.completeExceptionally(failure);
+                response.completeExceptionally(failure);
                 return;
             }
             try {
-                answer.complete(parser.parse(bytes.toByteBuffer()));
+                response.complete(parser.parse(bytes.toByteBuffer()));
             } catch (IOException | RuntimeException unreadable) {
-                answer.completeExceptionally(unreadable);
+                response.completeExceptionally(unreadable);
             }
         });
-        return answer;
+        return response;
     }
 
-    private static <T> T wait(CompletableFuture<T> answer) throws IOException {
+    private static <T> T wait(CompletableFuture<T> response) throws IOException {
         try {
-            return answer.get();
+            return response.get();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the member stops");
+            throw new InterruptedIOException("the member is stopping");
         } catch (ExecutionException failure) {
             throw new IOException(
                     failure.getCause() instanceof PeerCallException lost ? lost.getMessage() : failure.toString(),

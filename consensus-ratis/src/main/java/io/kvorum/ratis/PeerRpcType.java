@@ -20,11 +20,11 @@ final class PeerRpcType implements RpcType {
      *
      * @param rpc makes what Ratis asks others with
      */
-    record Links(Function<RpcType, PeerRpc> rpc, Replication replication) {}
+    record Dependencies(Function<RpcType, PeerRpc> rpc, ReplicationContext replication) {}
 
-    static Parameters parameters(Links links) {
+    static Parameters parameters(Dependencies links) {
         Parameters parameters = new Parameters();
-        parameters.put(LINKS, links, Links.class);
+        parameters.put(LINKS, links, Dependencies.class);
         return parameters;
     }
 
@@ -35,10 +35,10 @@ final class PeerRpcType implements RpcType {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
-        return new Factory(this, parameters.getNonNull(LINKS, Links.class));
+        return new Factory(this, parameters.getNonNull(LINKS, Dependencies.class));
     }
 
-    private record Factory(RpcType type, Links links) implements ServerFactory {
+    private record Factory(RpcType type, Dependencies links) implements ServerFactory {
         @Override
         public RpcType getRpcType() {
             return type;

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class Proposals {
     private static final int WAITING_MAX = 8_192;
     /** A leader that lost its followers answers when it notices that; whoever proposed has a deadline anyway. */
-    private static final Duration FORWARD_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(30);
 
     private final MemberId self;
     private final RaftGroupId group;
@@ -52,7 +52,7 @@ final class Proposals {
     private final PeerChannel channel;
     private final Lane lane;
     private final Supplier<Optional<RatisNode>> node;
-    private final ClientId life;
+    private final ClientId clientId;
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, Consumer<ProposalFailure>> own = new ConcurrentHashMap<>();
     /** What Ratis was about to append, so that its fate is not certain if Ratis refuses it later. */
@@ -72,7 +72,7 @@ final class Proposals {
         this.lane = lane;
         this.node = node;
         // The runtime's numbers may repeat in the next life, and Ratis would take a new proposal for an old one.
-        this.life = ClientId.valueOf(new UUID(self.value(), new SecureRandom().nextLong()));
+        this.clientId = ClientId.valueOf(new UUID(self.value(), new SecureRandom().nextLong()));
     }
 
     int waiting() {
@@ -85,14 +85,14 @@ final class Proposals {
         if (leader.isEmpty()) {
             onFailure.accept(new ProposalFailure.NotLeader(leader));
         } else if (command.length() > RatisSettings.ENTRY_BYTES_MAX - 1_024) {
-            onFailure.accept(new ProposalFailure.Dropped("consensus ratis takes no command of more than "
+            onFailure.accept(new ProposalFailure.Dropped("the request is too large: --consensus=ratis accepts at most "
                     + (RatisSettings.ENTRY_BYTES_MAX - 1_024) + " bytes"));
         } else if (own.size() >= (ofClient ? WAITING_MAX : 2 * WAITING_MAX)) {
             onFailure.accept(new ProposalFailure.Overloaded());
         } else {
             long number = numbers.incrementAndGet();
             own.put(number, onFailure);
-            (leader.get().equals(self) ? append(life, number, command) : forward(leader.get(), number, command))
+            (leader.get().equals(self) ? append(clientId, number, command) : forward(leader.get(), number, command))
                     .thenAccept(failure -> settle(number, failure));
         }
     }
@@ -106,7 +106,7 @@ final class Proposals {
 
     /** An entry is about to be passed to the machine: whoever proposed it sees it there. */
     void committed(StateMachineLogEntryProto entry) {
-        if (!own.isEmpty() && entry.getClientId().equals(life.toByteString())) {
+        if (!own.isEmpty() && entry.getClientId().equals(clientId.toByteString())) {
             own.remove(entry.getCallId());
         }
     }
@@ -114,23 +114,25 @@ final class Proposals {
     /** Ends what has not come back. */
     void stop() {
         for (long number : List.copyOf(own.keySet())) {
-            settle(number, Optional.of(new ProposalFailure.Unknown("the member stops")));
+            settle(number, Optional.of(new ProposalFailure.Unknown("the member is stopping")));
         }
     }
 
     private CompletableFuture<Optional<ProposalFailure>> forward(MemberId leader, long number, Bytes command) {
         CompletableFuture<Optional<ProposalFailure>> done = new CompletableFuture<>();
         ByteBuffer content = ByteBuffer.allocate(24 + command.length())
-                .put(life.toByteString().asReadOnlyByteBuffer())
+                .put(clientId.toByteString().asReadOnlyByteBuffer())
                 .putLong(number)
                 .put(command.toByteBuffer())
                 .flip();
         channel.call(
                         new PeerTarget.Known(leader),
                         PeerMessage.encode(PeerMessage.Kind.PROPOSE, content),
-                        FORWARD_PATIENCE)
-                .whenComplete((answer, failure) -> done.complete(
-                        failure == null ? ProposalAnswer.decode(answer) : Optional.of(notForwarded(leader, failure))));
+                        FORWARD_TIMEOUT)
+                .whenComplete((response, failure) -> done.complete(
+                        failure == null
+                                ? ProposalResponse.decode(response)
+                                : Optional.of(notForwarded(leader, failure))));
         return done;
     }
 
@@ -140,17 +142,17 @@ final class Proposals {
                 failure instanceof PeerCallException lost && lost.outcome() != PeerCallException.Outcome.UNKNOWN;
         return certain
                 ? new ProposalFailure.NotLeader(Optional.of(leader))
-                : new ProposalFailure.Unknown("the leader did not answer: " + failure.getMessage());
+                : new ProposalFailure.Unknown("the leader did not respond: " + failure.getMessage());
     }
 
     /** Another member passes a command on. */
-    CompletableFuture<Bytes> takeOver(MemberId from, ByteBuffer content) {
+    CompletableFuture<Bytes> acceptForwarded(MemberId from, ByteBuffer content) {
         UUID client = new UUID(content.getLong(), content.getLong());
         long number = content.getLong();
         if (client.getMostSignificantBits() != from.value()) {
-            throw new IllegalArgumentException("a proposal of another member than the sender");
+            throw new IllegalArgumentException("the proposal names another member as its sender");
         }
-        return append(ClientId.valueOf(client), number, Bytes.copyOf(content)).thenApply(ProposalAnswer::encode);
+        return append(ClientId.valueOf(client), number, Bytes.copyOf(content)).thenApply(ProposalResponse::encode);
     }
 
     private CompletableFuture<Optional<ProposalFailure>> append(ClientId client, long number, Bytes command) {
@@ -194,7 +196,7 @@ final class Proposals {
                 request.getClientId().toByteString().asReadOnlyByteBuffer().getLong());
         Bytes command = Bytes.copyOf(request.getMessage().getContent().asReadOnlyByteBuffer());
         if (!origin.equals(self) && !machine.acceptsFrom(origin, term, command)) {
-            throw new StateMachineException("no other member can have proposed this", false);
+            throw new StateMachineException("the state machine rejected a command forwarded by another member", false);
         }
         appended.add(ClientInvocationId.valueOf(request.getClientId(), request.getCallId()));
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** A member that agrees with others by Apache Ratis. */
+/** Consensus implemented with Apache Ratis. */
 final class RatisConsensus implements Consensus {
     private static final ConsensusStatus NOTHING =
             new ConsensusStatus(ConsensusStatus.Role.FOLLOWER, Optional.empty(), 0, 0, 0, 0, List.of());
@@ -37,7 +37,7 @@ final class RatisConsensus implements Consensus {
     @Override
     public void start(ReplicatedStateMachine machine) {
         if (member.isPresent() || closed) {
-            throw new IllegalStateException("consensus is started once");
+            throw new IllegalStateException("consensus can be started only once");
         }
         AppliedState applied = machine.applied();
         RatisMember started = new RatisMember(settings, context, disk, machine, applied);
@@ -69,7 +69,7 @@ final class RatisConsensus implements Consensus {
     public CompletionStage<Long> readIndex() {
         return running()
                 .flatMap(one -> one.node().map(node -> one.reads().ask(node)))
-                .orElseGet(() -> CompletableFuture.failedFuture(Reads.noLeader(Optional.empty())));
+                .orElseGet(() -> CompletableFuture.failedFuture(ReadIndexRequests.noLeader(Optional.empty())));
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Makes members that agree by Apache Ratis. */
+/** Creates the consensus {@code ratis}. */
 final class RatisFactory implements ConsensusFactory {
     @Override
     public String name() {

@@ -37,7 +37,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a member consists of, and Ratis in it, which may be started more than once in the member's life. */
+/** Connects the components of one member. Ratis is restarted inside it after each snapshot. */
 final class RatisMember {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMember.class);
     private static final int REQUESTS_MAX = 4_096;
@@ -53,19 +53,19 @@ final class RatisMember {
     private final FirstPromise promise;
     private final DirectorySync sync;
     private final PeerTransport peers;
-    private final Delivery delivery;
-    private final Replication replication;
+    private final ApplyQueue applyQueue;
+    private final ReplicationContext replication;
     private final Proposals proposals;
-    private final Reads reads;
-    private final Memberships memberships;
-    private final Lane upkeep;
+    private final ReadIndexRequests reads;
+    private final MembershipChanges memberships;
+    private final Lane maintenance;
     private final AtomicLong transfers = new AtomicLong();
     private final ClientId client = ClientId.randomId();
     private volatile Optional<RatisNode> node = Optional.empty();
     private volatile boolean stopped;
-    // The lane of upkeep only
-    private Optional<MemberId> toldLeader = Optional.empty();
-    private long toldTerm = -1;
+    // The maintenance lane only
+    private Optional<MemberId> reportedLeader = Optional.empty();
+    private long reportedTerm = -1;
 
     RatisMember(
             RatisSettings settings,
@@ -83,28 +83,30 @@ final class RatisMember {
         this.promise = new FirstPromise(context);
         this.sync = new DirectorySync(directory, disk, runtime);
         this.peers = context.peers();
-        this.upkeep = runtime.lane("ratis-upkeep", 1_024);
-        this.delivery = new Delivery(
+        this.maintenance = runtime.lane("ratis-upkeep", 1_024);
+        this.applyQueue = new ApplyQueue(
                 runtime,
                 machine,
                 applied,
                 settings.snapshotCount(),
                 durable -> node.ifPresent(running -> running.release(durable)));
         PeerChannel channel = peers.channel(PeerRequests.CHANNEL);
-        Followers followers = new Followers();
-        Duration patience = settings.election().multipliedBy(2);
-        this.replication = new Replication(
+        FollowerProgress followers = new FollowerProgress();
+        Duration timeout = settings.election().multipliedBy(2);
+        this.replication = new ReplicationContext(
                 runtime.clock(),
                 settings.heartbeat(),
                 settings.election().multipliedBy(10),
                 followers,
                 new SnapshotSender(machine, peers, this::configuration),
                 this::confirmed);
-        this.reads = new Reads(self, channel, runtime.clock(), followers, patience, replication::askAll);
+        this.reads =
+                new ReadIndexRequests(self, channel, runtime.clock(), followers, timeout, replication::sendHeartbeats);
         this.proposals =
                 new Proposals(self, group, machine, channel, runtime.lane("ratis-log", 2 * REQUESTS_MAX), () -> node);
 
-        this.memberships = new Memberships(self, group, runtime, peers, upkeep, () -> node, patience.multipliedBy(3));
+        this.memberships =
+                new MembershipChanges(self, group, runtime, peers, maintenance, () -> node, timeout.multipliedBy(3));
         channel.receive(new PeerRequests(
                 runtime.lane("ratis-requests", REQUESTS_MAX),
                 promise,
@@ -133,25 +135,25 @@ final class RatisMember {
         return proposals;
     }
 
-    Reads reads() {
+    ReadIndexRequests reads() {
         return reads;
     }
 
-    Memberships memberships() {
+    MembershipChanges memberships() {
         return memberships;
     }
 
     void start(AppliedState applied) {
-        Optional<Configuration> founders = new Beginning(context, directory, applied).prepare();
+        Optional<Configuration> founders = new LogBootstrap(context, directory, applied).prepare();
         Membership members = applied.index() > 0
                 ? applied.membership()
-                : founders.map(one -> one.carried().membership()).orElse(Membership.EMPTY);
-        tellPeers(members);
+                : founders.map(one -> one.payload().membership()).orElse(Membership.EMPTY);
+        updatePeers(members);
         run(applied, founders, members);
         tick();
     }
 
-    private void tellPeers(Membership members) {
+    private void updatePeers(Membership members) {
         Membership known = context.bootstrap() instanceof Bootstrap.Join joining ? joining.known() : Membership.EMPTY;
         peers.setPeers(members.toReach(self, known));
     }
@@ -168,37 +170,39 @@ final class RatisMember {
     }
 
     private RatisNode startRatis(AppliedState base, Optional<Configuration> founders, StartRole role) {
-        CommittedLog committed = new CommittedLog(base, delivery, promise, sync, runtime, new CommittedLog.Events() {
-            @Override
-            public void beforeAppend(TransactionContext command) throws IOException {
-                proposals.beforeAppend(
-                        command.getClientRequest(),
-                        node.map(running -> running.info().getCurrentTerm()).orElse(0L));
-            }
+        RatisStateMachine committed =
+                new RatisStateMachine(base, applyQueue, promise, sync, runtime, new RatisStateMachine.Events() {
+                    @Override
+                    public void beforeAppend(TransactionContext command) throws IOException {
+                        proposals.beforeAppend(
+                                command.getClientRequest(),
+                                node.map(running -> running.info().getCurrentTerm())
+                                        .orElse(0L));
+                    }
 
-            @Override
-            public void beforeApply(LogEntryProto entry) {
-                proposals.committed(entry.getStateMachineLogEntry());
-            }
+                    @Override
+                    public void beforeApply(LogEntryProto entry) {
+                        proposals.committed(entry.getStateMachineLogEntry());
+                    }
 
-            @Override
-            public void membersChanged(Membership changed) {
-                tellPeers(changed);
-            }
+                    @Override
+                    public void membersChanged(Membership changed) {
+                        updatePeers(changed);
+                    }
 
-            @Override
-            public void leaderChanged() {
-                upkeep.offer(RatisMember.this::tellLeader);
-            }
+                    @Override
+                    public void leaderChanged() {
+                        maintenance.offer(RatisMember.this::reportLeader);
+                    }
 
-            @Override
-            public void leading(long term) {
-                upkeep.offer(() -> {
-                    tellLeader();
-                    delivery.leading(term);
+                    @Override
+                    public void leading(long term) {
+                        maintenance.offer(() -> {
+                            reportLeader();
+                            applyQueue.leading(term);
+                        });
+                    }
                 });
-            }
-        });
         return RatisNode.start(
                 self,
                 group,
@@ -206,70 +210,73 @@ final class RatisMember {
                 role,
                 directory,
                 settings,
-                new PeerRpcType.Links(
+                new PeerRpcType.Dependencies(
                         type -> new PeerRpc(
                                 type, peers.channel(PeerRequests.CHANNEL), promise, sync, settings.election()),
                         replication),
                 committed);
     }
 
-    /** Looks after what Ratis tells nobody. */
+    /** Polls for the changes that Ratis has no callback for. */
     private void tick() {
         if (stopped) {
             return;
         }
         node.ifPresent(running -> {
-            tellLeader();
-            reads.look(running);
-            memberships.introduce();
+            reportLeader();
+            reads.checkPending(running);
+            memberships.addMissingMember();
             if (!running.info().isAlive()) {
-                ended(running);
+                onShutdown(running);
             }
         });
-        runtime.schedule(upkeep, settings.heartbeat(), this::tick);
+        runtime.schedule(maintenance, settings.heartbeat(), this::tick);
     }
 
-    private void ended(RatisNode running) {
-        boolean removed = running.committed().given().membership().removed().contains(self);
+    private void onShutdown(RatisNode running) {
+        boolean removed = running.committed().forwarded().membership().removed().contains(self);
         if (!removed && !stopped) {
             stopped = true;
-            runtime.halt("Ratis has stopped; its messages in the log say why", null);
+            runtime.halt(
+                    "Ratis shut down unexpectedly. See the earlier log messages from org.apache.ratis, then restart the member",
+                    null);
         }
     }
 
-    private void tellLeader() {
+    private void reportLeader() {
         Optional<RatisNode> running = node;
         if (running.isPresent()) {
             long term = running.get().info().getCurrentTerm();
             Optional<MemberId> leader = running.get().leader();
-            if (term != toldTerm || !leader.equals(toldLeader)) {
-                toldTerm = term;
-                toldLeader = leader;
-                delivery.leaderChanged(leader, term);
+            if (term != reportedTerm || !leader.equals(reportedLeader)) {
+                reportedTerm = term;
+                reportedLeader = leader;
+                applyQueue.leaderChanged(leader, term);
             }
         }
     }
 
     private void confirmed() {
-        node.ifPresent(reads::look);
+        node.ifPresent(reads::checkPending);
     }
 
     private LogEntryProto configuration() {
         RatisNode running = node.filter(RatisNode::leads)
-                .orElseThrow(() -> new IllegalStateException("this member does not lead any more"));
+                .orElseThrow(() -> new IllegalStateException("this member is no longer the leader"));
         return LogProtoUtils.toLogEntryProto(
                 running.configuration(), running.info().getCurrentTerm(), 0);
     }
 
-    private CompletableFuture<Void> install(SnapshotHead head, SnapshotSink sink) {
+    private CompletableFuture<Void> install(SnapshotHeader head, SnapshotSink sink) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         directory.noteSnapshot(head.meta().index(), Optional.of(head.configuration()));
-        delivery.install(head.meta(), sink)
-                .whenComplete((nothing, failure) -> runtime.schedule(upkeep, Duration.ZERO, () -> {
+        applyQueue
+                .install(head.meta(), sink)
+                .whenComplete((nothing, failure) -> runtime.schedule(maintenance, Duration.ZERO, () -> {
                     if (failure != null) {
                         done.completeExceptionally(failure);
                     } else {
-                        goOnBehind(head);
+                        restartAfterSnapshot(head);
                         done.complete(null);
                     }
                 }));
@@ -277,34 +284,34 @@ final class RatisMember {
     }
 
     /** The machine has the state now: Ratis starts again behind it, or behind what another leader has brought meanwhile. */
-    private synchronized void goOnBehind(SnapshotHead head) {
+    private synchronized void restartAfterSnapshot(SnapshotHeader head) {
         Optional<RatisNode> running = node;
         if (stopped || running.isEmpty()) {
             return;
         }
         node = Optional.empty();
         running.get().close();
-        AppliedState reached = running.get().committed().given();
+        AppliedState reached = running.get().committed().forwarded();
         if (reached.index() < head.meta().index()) {
             reached = new AppliedState(
                     head.meta().index(), head.meta().term(), head.meta().membership());
-            directory.continueBehind(reached);
+            directory.continueAfter(reached);
         }
-        tellPeers(reached.membership());
+        updatePeers(reached.membership());
         run(reached, Optional.empty(), reached.membership());
     }
 
     CompletableFuture<Void> transfer(MemberId to) {
-        Optional<RatisNode> running = node.filter(RatisNode::governs);
+        Optional<RatisNode> running = node.filter(RatisNode::isVotingLeader);
         if (running.isEmpty()) {
-            return CompletableFuture.failedFuture(Reads.noLeader(node.flatMap(RatisNode::leader)));
+            return CompletableFuture.failedFuture(ReadIndexRequests.noLeader(node.flatMap(RatisNode::leader)));
         }
         if (to.equals(self)) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<RaftClientReply> answer;
+        CompletableFuture<RaftClientReply> response;
         try {
-            answer = running.get()
+            response = running.get()
                     .server()
                     .transferLeadershipAsync(new TransferLeadershipRequest(
                             client,
@@ -314,10 +321,10 @@ final class RatisMember {
                             Configuration.peerId(to),
                             settings.election().multipliedBy(2).toMillis()));
         } catch (IOException | RuntimeException refused) {
-            answer = CompletableFuture.failedFuture(refused);
+            response = CompletableFuture.failedFuture(refused);
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
-        answer.whenComplete((reply, failure) -> {
+        response.whenComplete((reply, failure) -> {
             if (failure == null && reply.isSuccess()) {
                 done.complete(null);
             } else {
@@ -339,7 +346,7 @@ final class RatisMember {
         RatisNode running = now.get();
         long term = running.info().getCurrentTerm();
         boolean leads = running.info().isLeader();
-        Membership members = running.committed().given().membership();
+        Membership members = running.committed().forwarded().membership();
         long quorum = leads
                 ? replication
                         .followers()
@@ -367,11 +374,11 @@ final class RatisMember {
         };
     }
 
-    /** Hands leadership over if it can, and ends. */
+    /** Transfers leadership if possible, then stops. */
     void close() {
-        handOver();
+        transferBeforeStop();
         stopped = true;
-        delivery.stop();
+        applyQueue.stop();
         synchronized (this) {
             node.ifPresent(RatisNode::close);
         }
@@ -380,23 +387,23 @@ final class RatisMember {
         sync.close();
     }
 
-    private void handOver() {
-        Optional<RatisNode> leading = node.filter(RatisNode::governs);
+    private void transferBeforeStop() {
+        Optional<RatisNode> leading = node.filter(RatisNode::isVotingLeader);
         if (leading.isEmpty()) {
             return;
         }
-        Membership members = leading.get().committed().given().membership();
-        Optional<MemberId> heir = replication.followers().view(members, self).stream()
+        Membership members = leading.get().committed().forwarded().membership();
+        Optional<MemberId> successor = replication.followers().view(members, self).stream()
                 .filter(peer -> members.voters().contains(peer.id()) && peer.lastContactNanoseconds() != 0)
                 .max(Comparator.comparing(ConsensusStatus.Peer::matchIndex))
                 .map(ConsensusStatus.Peer::id);
-        if (heir.isPresent()) {
+        if (successor.isPresent()) {
             try {
-                transfer(heir.get()).get(settings.election().toMillis(), TimeUnit.MILLISECONDS);
+                transfer(successor.get()).get(settings.election().toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException | TimeoutException keeps) {
-                LOG.info("no other member took over the leadership");
+                LOG.info("leadership transfer failed; stopping without it");
             }
         }
     }

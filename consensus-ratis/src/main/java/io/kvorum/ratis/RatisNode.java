@@ -33,18 +33,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ratis, from one start to its end. Any thread. */
+/** One Ratis server, from its start to its shutdown. Thread-safe. */
 final class RatisNode implements AutoCloseable {
     /** Ratis keeps an answer so long for a proposal that comes again. */
-    private static final Duration REPEATED_WITHIN = Duration.ofSeconds(10);
+    private static final Duration RETRY_CACHE_EXPIRY = Duration.ofSeconds(10);
 
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
     private static final Logger LOG = LoggerFactory.getLogger(RatisNode.class);
     private static final int PROPOSALS_MAX = 16_384;
 
     private final RaftServer server;
     private final RaftServer.Division division;
-    private final CommittedLog committed;
+    private final RatisStateMachine committed;
 
     /** Decides the first election timeout. */
     enum StartRole {
@@ -58,7 +58,7 @@ final class RatisNode implements AutoCloseable {
         LISTENER
     }
 
-    private RatisNode(RaftServer server, RaftServer.Division division, CommittedLog committed) {
+    private RatisNode(RaftServer server, RaftServer.Division division, RatisStateMachine committed) {
         this.server = server;
         this.division = division;
         this.committed = committed;
@@ -76,8 +76,8 @@ final class RatisNode implements AutoCloseable {
             StartRole role,
             LogDirectory directory,
             RatisSettings settings,
-            PeerRpcType.Links links,
-            CommittedLog committed) {
+            PeerRpcType.Dependencies links,
+            RatisStateMachine committed) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         // Ratis looks there for classes by name, and passes it on to its threads
@@ -96,21 +96,21 @@ final class RatisNode implements AutoCloseable {
             return new RatisNode(server, server.getDivision(group), committed);
         } catch (IOException | RuntimeException failure) {
             closeQuietly(server);
-            throw refusal(directory, failure);
+            throw startFailure(directory, failure);
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private static RuntimeException refusal(LogDirectory directory, Exception failure) {
+    private static RuntimeException startFailure(LogDirectory directory, Exception failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        String sentence = "Ratis cannot start with its files in " + directory.root() + ": " + cause.getMessage();
+        String message = "cannot start Ratis from " + directory.root() + ": " + cause.getMessage();
         return cause.getClass().getSimpleName().contains("Checksum")
-                ? new WalCorruptionException(sentence, failure)
-                : new ComponentException(sentence, failure);
+                ? new WalCorruptionException(message, failure)
+                : new ComponentException(message, failure);
     }
 
     private static void closeQuietly(@Nullable RaftServer server) {
@@ -119,7 +119,7 @@ final class RatisNode implements AutoCloseable {
                 server.close();
             } catch (IOException failure) {
                 // Nothing more can be done, and its log was written when it said so
-                LOG.warn("Ratis did not close in order: {}", failure.toString());
+                LOG.warn("Ratis did not shut down cleanly: {}", failure.toString());
             }
         }
     }
@@ -158,7 +158,7 @@ final class RatisNode implements AutoCloseable {
         // Snapshots are brought by SnapshotSender
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
         RaftServerConfigKeys.Write.setElementLimit(properties, PROPOSALS_MAX);
-        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, duration(REPEATED_WITHIN));
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, duration(RETRY_CACHE_EXPIRY));
         return properties;
     }
 
@@ -196,7 +196,7 @@ final class RatisNode implements AutoCloseable {
         return division.getRaftConf();
     }
 
-    CommittedLog committed() {
+    RatisStateMachine committed() {
         return committed;
     }
 
@@ -214,7 +214,7 @@ final class RatisNode implements AutoCloseable {
      * Whether it leads and will go on to. Ratis ends with the leader that was removed; a request to change members or leaders that comes
      * at that moment would have the end wait for the request, and the request for the end.
      */
-    boolean governs() {
+    boolean isVotingLeader() {
         return leads() && isVoter();
     }
 
@@ -269,9 +269,9 @@ final class RatisNode implements AutoCloseable {
         closing.setDaemon(true);
         closing.start();
         try {
-            closing.join(CLOSE_PATIENCE.toMillis());
+            closing.join(CLOSE_TIMEOUT.toMillis());
             if (closing.isAlive()) {
-                LOG.warn("Ratis has not ended after {}; it is left alone", CLOSE_PATIENCE);
+                LOG.warn("Ratis has not shut down after {}; continuing without waiting for it", CLOSE_TIMEOUT);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

@@ -19,24 +19,28 @@ record RatisSettings(Duration heartbeat, Duration election, boolean preVote, lon
     private static final long ENTRIES_MAX = 1_000_000_000;
 
     private static final ConfigKey<Long> HEARTBEAT = ConfigKey.number(
-                    "heartbeat-interval", 100, 1, 50_000, "Interval of the leader's heartbeats, in milliseconds.")
+                    "heartbeat-interval", 100, 1, 50_000, "Time between the leader's heartbeats, in milliseconds.")
             .withPlainName();
     private static final ConfigKey<Long> ELECTION = ConfigKey.number(
                     "election-timeout",
                     1000,
                     1,
                     50_000,
-                    "After this many milliseconds without a heartbeat a member campaigns; at least 5 heartbeats.")
+                    "Milliseconds without a heartbeat before a member starts an election; at least 5 heartbeat intervals.")
             .withPlainName();
     private static final ConfigKey<Boolean> PRE_VOTE = ConfigKey.bool(
-                    "pre-vote", true, "Whether a campaign begins by asking, so that a member cut off disturbs nobody.")
+                    "pre-vote",
+                    true,
+                    "Runs a pre-vote before each election, so that a partitioned member does not disrupt the cluster.")
             .withPlainName();
     private static final ConfigKey<Long> SNAPSHOT_COUNT = entries(
-            "snapshot-count", 10_000, "After this many entries the data is made durable, and the log before it may go");
+            "snapshot-count",
+            10_000,
+            "Number of applied entries after which the storage is flushed and older log entries may be purged");
     private static final ConfigKey<Long> CATCH_UP = entries(
             "snapshot-catchup-entries",
             5_000,
-            "Entries that the log keeps behind the durable data for members that are slow");
+            "Number of log entries kept after a flush, so that slow followers can catch up without a snapshot");
 
     /** Everything that can be set. */
     static final List<ConfigKey<?>> KEYS = List.of(HEARTBEAT, ELECTION, PRE_VOTE, SNAPSHOT_COUNT, CATCH_UP);
@@ -46,7 +50,7 @@ record RatisSettings(Duration heartbeat, Duration election, boolean preVote, lon
         return ConfigKey.number(name, defaultValue, 0, ENTRIES_MAX, doc + "; 0 means the default.")
                 .withReplacement(
                         value -> value == 0 ? defaultValue : Math.min(value, ENTRIES_MAX),
-                        "0 means the default, and no more than " + ENTRIES_MAX + " are counted")
+                        "0 means the default, and larger values are limited to " + ENTRIES_MAX)
                 .withPlainName();
     }
 

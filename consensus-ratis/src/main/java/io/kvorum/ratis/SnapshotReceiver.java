@@ -8,16 +8,16 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes over states that a leader brings, one at a time. Any thread. */
+/** Receives and installs snapshots from the leader, one at a time. Any thread. */
 final class SnapshotReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
     /** Puts a state in the place of the present one, and has Ratis go on behind it. */
     interface Installation {
-        CompletableFuture<Void> install(SnapshotHead head, SnapshotSink sink);
+        CompletableFuture<Void> install(SnapshotHeader head, SnapshotSink sink);
     }
 
-    private record Received(SnapshotHead head, SnapshotSink sink) {}
+    private record Received(SnapshotHeader head, SnapshotSink sink) {}
 
     private final ReplicatedStateMachine machine;
     private final NodeRuntime runtime;
@@ -32,26 +32,27 @@ final class SnapshotReceiver {
         this.installation = installation;
     }
 
-    CompletableFuture<SnapshotSink> begin(SnapshotHead head) {
-        CompletableFuture<SnapshotSink> answer = new CompletableFuture<>();
+    CompletableFuture<SnapshotSink> begin(SnapshotHeader head) {
+        CompletableFuture<SnapshotSink> response = new CompletableFuture<>();
         if (!machine.lane().offer(() -> {
             if (machine.applied().index() >= head.meta().index()) {
-                answer.completeExceptionally(new IllegalStateException("this member has applied more than that"));
+                response.completeExceptionally(
+                        new IllegalStateException("this member has already applied the entries in the snapshot"));
                 return;
             }
             synchronized (this) {
                 if (installing) {
-                    answer.completeExceptionally(new IllegalStateException("another snapshot is being taken over"));
+                    response.completeExceptionally(new IllegalStateException("another snapshot is being installed"));
                     return;
                 }
                 SnapshotSink sink = machine.beginInstall(head.meta());
                 received = Optional.of(new Received(head, sink));
-                answer.complete(sink);
+                response.complete(sink);
             }
         })) {
-            answer.completeExceptionally(new IllegalStateException("this member has too much to do"));
+            response.completeExceptionally(new IllegalStateException("this member is overloaded"));
         }
-        return answer;
+        return response;
     }
 
     /** The leader has sent all of it, and the transport has sealed it. */
@@ -62,14 +63,14 @@ final class SnapshotReceiver {
                     || received.filter(one -> one.head().meta().index() == index)
                             .isEmpty()) {
                 return CompletableFuture.failedFuture(
-                        new IllegalStateException("the snapshot of entry " + index + " is not here"));
+                        new IllegalStateException("no snapshot at index " + index + " has been received"));
             }
             ready = received.get();
             received = Optional.empty();
             installing = true;
         }
         LOG.info(
-                "takes over the state as of entry {}, {} bytes",
+                "installing the snapshot at index {} ({} bytes)",
                 index,
                 ready.head().meta().bytes());
         return installation.install(ready.head(), ready.sink()).whenComplete((done, failure) -> {
@@ -77,7 +78,7 @@ final class SnapshotReceiver {
                 installing = false;
             }
             if (failure != null) {
-                runtime.halt("the snapshot of entry " + index + " could not be taken over", failure);
+                runtime.halt("cannot install the snapshot at index " + index, failure);
             }
         });
     }

@@ -15,11 +15,11 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings the machine's state to a member that is behind the log. Any thread. */
+/** Sends a snapshot to a member that needs entries which have been purged. Any thread. */
 final class SnapshotSender {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
     /** A large state takes seconds per gigabyte until it is taken over; if the connection breaks, this ends at once. */
-    private static final Duration INSTALL_PATIENCE = Duration.ofHours(1);
+    private static final Duration INSTALL_TIMEOUT = Duration.ofHours(1);
 
     private final ReplicatedStateMachine machine;
     private final PeerTransport peers;
@@ -48,11 +48,11 @@ final class SnapshotSender {
                         done.completeExceptionally(failure);
                     }
                 }))) {
-            done.completeExceptionally(new IllegalStateException("the machine has too much to do"));
+            done.completeExceptionally(new IllegalStateException("the state machine is overloaded"));
         }
         done.whenComplete((index, failure) -> {
             if (failure != null) {
-                LOG.warn("member {} did not take over a snapshot, it is tried again: {}", to, failure.toString());
+                LOG.warn("member {} did not install the snapshot; retrying: {}", to, failure.toString());
             }
         });
         return done;
@@ -62,7 +62,7 @@ final class SnapshotSender {
         long index = source.meta().index();
         Bytes head;
         try {
-            head = new SnapshotHead(source.meta(), configuration.get()).encode();
+            head = new SnapshotHeader(source.meta(), configuration.get()).encode();
         } catch (RuntimeException notLeading) {
             source.close();
             done.completeExceptionally(notLeading);
@@ -75,8 +75,8 @@ final class SnapshotSender {
                                 PeerMessage.encode(
                                         PeerMessage.Kind.INSTALL,
                                         ByteBuffer.allocate(8).putLong(0, index)),
-                                INSTALL_PATIENCE))
-                .whenComplete((answer, failure) -> {
+                                INSTALL_TIMEOUT))
+                .whenComplete((response, failure) -> {
                     source.close();
                     if (failure == null) {
                         done.complete(index);

@@ -39,9 +39,9 @@ final class ClusterMember {
     private DirectorySync.Disk disk = LogDirectory::sync;
     private int lives;
     private volatile boolean promised;
-    private KeptMachine.Kept kept = KeptMachine.Kept.NOTHING;
+    private RecordingStateMachine.Kept kept = RecordingStateMachine.Kept.NOTHING;
     private ThreadedRuntime runtime;
-    private KeptMachine machine;
+    private RecordingStateMachine machine;
     private Consensus consensus;
     private CuttableTransport peers;
     private volatile boolean alive;
@@ -63,7 +63,7 @@ final class ClusterMember {
                 Config.defaults(List.of()),
                 new FixedPeerContext(runtime, id, 0xc1, "ratis", member(false).peerUrls()));
         peers = new CuttableTransport(transport);
-        machine = new KeptMachine(runtime.lane("apply", 1_024), kept, history);
+        machine = new RecordingStateMachine(runtime.lane("apply", 1_024), kept, history);
         consensus = new RatisConsensus(
                 settings,
                 new FixedConsensusContext(
@@ -191,7 +191,7 @@ final class ClusterMember {
         return consensus;
     }
 
-    KeptMachine machine() {
+    RecordingStateMachine machine() {
         return machine;
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for several members, which the contract kit shows in virtual time only, on real threads and files. */
 final class RatisClusterTest {
-    private static final int PATIENCE_SECONDS = 90;
+    private static final int TIMEOUT_SECONDS = 90;
 
     @TempDir
     Path directory;
@@ -69,7 +69,7 @@ final class RatisClusterTest {
                                     .isNull());
                     return condition.getAsBoolean();
                 },
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 what);
     }
 
@@ -155,14 +155,14 @@ final class RatisClusterTest {
         found(3);
         ClusterMember leader = awaitLeader();
         ClusterMember follower = otherThan(leader);
-        follower.propose(KeptMachine.OF_NO_MEMBER);
+        follower.propose(RecordingStateMachine.OF_NO_MEMBER);
         proposeAll(follower, "by the way of a follower", 100);
         proposeAll(leader, "of the leader", 100);
         long written = leader.machine().applied().index();
         CompletableFuture<Long> read = follower.consensus().readIndex().toCompletableFuture();
         assertThat(Await.result(read)).isGreaterThanOrEqualTo(written);
         awaitCommands(200, members.toArray(ClusterMember[]::new));
-        assertThat(follower.failures(KeptMachine.OF_NO_MEMBER)).hasSize(1);
+        assertThat(follower.failures(RecordingStateMachine.OF_NO_MEMBER)).hasSize(1);
         assertThat(leader.consensus().status().lastQuorumNanoseconds()).isNotZero();
         await(
                 () -> leader.consensus().status().peers().stream().allMatch(peer -> peer.matchIndex() >= written),
@@ -229,13 +229,13 @@ final class RatisClusterTest {
     void transfer_leadershipIsHandedOverAndAtTheEndOfAMemberToo() {
         found(3);
         ClusterMember old = awaitLeader();
-        ClusterMember heir = otherThan(old);
-        Await.result(old.consensus().transferLeadership(heir.id()));
-        await(heir::leads, "the heir to lead");
+        ClusterMember successor = otherThan(old);
+        Await.result(old.consensus().transferLeadership(successor.id()));
+        await(successor::leads, "the heir to lead");
         assertThat(old.consensus().transferLeadership(old.id())).isCompletedExceptionally();
-        long term = heir.consensus().status().term();
-        heir.stop();
-        assertThat(awaitLeaderOtherThan(heir).consensus().status().term()).isEqualTo(term + 1);
+        long term = successor.consensus().status().term();
+        successor.stop();
+        assertThat(awaitLeaderOtherThan(successor).consensus().status().term()).isEqualTo(term + 1);
     }
 
     @Test
@@ -425,10 +425,10 @@ final class RatisClusterTest {
         LogDirectory log = member.log();
         LogDirectory.Range all = log.entries().orElseThrow();
 
-        log.continueBehind(snapshot);
+        log.continueAfter(snapshot);
         assertThat(log.entries()).contains(all);
 
-        log.continueBehind(new AppliedState(snapshot.index(), snapshot.term() + 1, snapshot.membership()));
+        log.continueAfter(new AppliedState(snapshot.index(), snapshot.term() + 1, snapshot.membership()));
         assertThat(log.entries()).isEmpty();
     }
 }

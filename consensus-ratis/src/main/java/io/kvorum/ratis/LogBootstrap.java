@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/** Compares a member's log with its state, and prepares the files for the start of Ratis. */
-final class Beginning {
+/** Checks a member's log against its applied state, and prepares the files before Ratis starts. */
+final class LogBootstrap {
     private final ConsensusContext context;
     private final LogDirectory directory;
     private final AppliedState applied;
 
-    Beginning(ConsensusContext context, LogDirectory directory, AppliedState applied) {
+    LogBootstrap(ConsensusContext context, LogDirectory directory, AppliedState applied) {
         this.context = context;
         this.directory = directory;
         this.applied = applied;
@@ -36,9 +36,8 @@ final class Beginning {
         directory.recoverOpenSegment(noted() < applied.index() ? Indexes.toRatis(applied.index()) : -1);
         Optional<LogDirectory.Range> entries = directory.entries();
         if (!directory.exists() && !fresh || context.hasPromised() && entries.isEmpty() && noted() == 0) {
-            throw new ComponentException(
-                    "the log of Ratis in " + directory.root() + " is missing, but this member is not"
-                            + " new. Restore the whole data directory, or remove the member and add a new one");
+            throw new ComponentException("the Ratis log in " + directory.root()
+                    + " is missing, but this member has run before. " + LogDirectory.REMEDY);
         }
         if (fresh && entries.isEmpty() && applied.index() > 0) {
             // Restored from a backup, as all founders are
@@ -50,7 +49,7 @@ final class Beginning {
                     Configuration.founding(founding.membership()).entry(0));
         }
         if (context.bootstrap() instanceof Bootstrap.ForceNew) {
-            goOnAlone(directory.entries());
+            forceNewCluster(directory.entries());
         }
         return directory.founders().flatMap(entry -> Configuration.read(entry.getConfigurationEntry()));
     }
@@ -63,26 +62,27 @@ final class Beginning {
         long last = entries.map(LogDirectory.Range::last).orElse(-1L);
         long reached = Indexes.toRatis(applied.index());
         if (last < reached && noted() < applied.index()) {
-            throw new ComponentException("the log of Ratis in " + directory.root() + " ends at entry "
+            throw new ComponentException("the Ratis log in " + directory.root() + " ends at entry "
                     + Indexes.fromRatis(last) + ", but this member has applied " + applied.index()
-                    + ". Restore the whole data directory, or remove the member and add a new one");
+                    + ". " + LogDirectory.REMEDY);
         }
         if (entries.isPresent() && entries.get().first() > reached + 1) {
-            throw new ComponentException("the log of Ratis in " + directory.root() + " begins at entry "
+            throw new ComponentException("the Ratis log in " + directory.root() + " starts at entry "
                     + Indexes.fromRatis(entries.get().first()) + ", but this member has applied only " + applied.index()
-                    + ". Restore the whole data directory, or remove the member and add a new one");
+                    + ". " + LogDirectory.REMEDY);
         }
         if (last < reached || applied.index() > 0 && noted() == applied.index()) {
-            directory.continueBehind(applied);
+            directory.continueAfter(applied);
         }
     }
 
-    /** What the log has is committed then, and this member is the only one. */
-    private void goOnAlone(Optional<LogDirectory.Range> entries) {
+    /** Treats the whole log as committed, and makes this member the only one. */
+    private void forceNewCluster(Optional<LogDirectory.Range> entries) {
         Membership before = directory
                 .lastConfiguration()
-                .map(Beginning::newest)
-                .orElseThrow(() -> new ComponentException("the log of Ratis names no members"));
+                .map(LogBootstrap::newest)
+                .orElseThrow(() -> new ComponentException("cannot apply --force-new-cluster: the Ratis log in "
+                        + directory.root() + " contains no membership. Restore a backup instead"));
         MemberId self = context.memberId();
         List<MemberId> removed = new ArrayList<>(before.removed());
         before.members().stream().map(Member::id).filter(id -> !id.equals(self)).forEach(removed::add);
@@ -93,13 +93,13 @@ final class Beginning {
         directory.writeFounders(configuration.entry(0));
     }
 
-    /** The members, also if Ratis was about to pass to them. */
+    /** The new membership, even if the entry is a joint configuration. */
     private static Membership newest(LogEntryProto entry) {
         return Configuration.read(entry.getConfigurationEntry().toBuilder()
                         .clearOldPeers()
                         .clearOldListeners()
                         .build())
-                .map(configuration -> configuration.carried().membership())
+                .map(configuration -> configuration.payload().membership())
                 .orElse(Membership.EMPTY);
     }
 }

@@ -11,26 +11,26 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param confirmed hears that a follower has answered
  * @param appenders those that run, one for each follower
  */
-record Replication(
+record ReplicationContext(
         Clock clock,
         Duration heartbeat,
-        Duration patience,
-        Followers followers,
+        Duration timeout,
+        FollowerProgress followers,
         SnapshotSender snapshots,
         Runnable confirmed,
         Set<Appender> appenders) {
-    Replication(
+    ReplicationContext(
             Clock clock,
             Duration heartbeat,
-            Duration patience,
-            Followers followers,
+            Duration timeout,
+            FollowerProgress followers,
             SnapshotSender snapshots,
             Runnable confirmed) {
-        this(clock, heartbeat, patience, followers, snapshots, confirmed, ConcurrentHashMap.newKeySet());
+        this(clock, heartbeat, timeout, followers, snapshots, confirmed, ConcurrentHashMap.newKeySet());
     }
 
     /** Has each follower asked now whether it still follows. */
-    void askAll() {
+    void sendHeartbeats() {
         appenders.forEach(Appender::triggerHeartbeat);
     }
 }

@@ -8,11 +8,11 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * What a member has to know of a snapshot first.
+ * The metadata that is sent before the content of a snapshot.
  *
  * @param configuration of Ratis, as an entry at the snapshot's index: later ones are in the log
  */
-record SnapshotHead(SnapshotMeta meta, LogEntryProto configuration) {
+record SnapshotHeader(SnapshotMeta meta, LogEntryProto configuration) {
     Bytes encode() {
         Bytes description = MembershipCodec.encode(meta);
         byte[] entry = configuration.toBuilder()
@@ -27,16 +27,16 @@ record SnapshotHead(SnapshotMeta meta, LogEntryProto configuration) {
     }
 
     /** @throws IllegalArgumentException if this is not what was encoded */
-    static SnapshotHead decode(Bytes encoded) {
+    static SnapshotHeader decode(Bytes encoded) {
         try {
             ByteBuffer in = encoded.toByteBuffer();
             int length = in.getInt();
-            return new SnapshotHead(
+            return new SnapshotHeader(
                     MembershipCodec.decodeMeta(encoded.slice(4, length)),
                     LogEntryProto.parseFrom(encoded.slice(4 + length, encoded.length() - 4 - length)
                             .toByteBuffer()));
         } catch (BufferUnderflowException | IndexOutOfBoundsException | InvalidProtocolBufferException unreadable) {
-            throw new IllegalArgumentException("the head of a snapshot makes no sense", unreadable);
+            throw new IllegalArgumentException("invalid snapshot header", unreadable);
         }
     }
 }

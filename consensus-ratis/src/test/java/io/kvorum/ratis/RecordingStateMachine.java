@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A machine whose next life begins with what was durable. Tells the common history of what it applies. */
-final class KeptMachine implements ReplicatedStateMachine {
+final class RecordingStateMachine implements ReplicatedStateMachine {
     /** A command that this machine accepts from no other member (CON-11). */
     static final String OF_NO_MEMBER = "what no member proposes";
 
@@ -41,7 +41,7 @@ final class KeptMachine implements ReplicatedStateMachine {
     private long leadingTerm;
     private int installs;
 
-    KeptMachine(Lane lane, Kept kept, CommonHistory history) {
+    RecordingStateMachine(Lane lane, Kept kept, CommonHistory history) {
         this.lane = lane;
         this.history = history;
         this.applied = kept.applied();

@@ -27,11 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the members, while this member leads. Ratis takes a new one only when that runs and has the log: Kvorum's membership changes at
- * once, and Ratis gets to know the member later. All on one lane.
+ * Applies membership changes on the leader. Ratis accepts a new member only once it is running and has caught up, so Kvorum's membership
+ * changes immediately and the member is added to Ratis later. Runs on one lane.
  */
-final class Memberships {
-    private static final Logger LOG = LoggerFactory.getLogger(Memberships.class);
+final class MembershipChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
     private final MemberId self;
@@ -40,52 +40,52 @@ final class Memberships {
     private final PeerTransport peers;
     private final Lane lane;
     private final Supplier<Optional<RatisNode>> node;
-    private final Duration patience;
+    private final Duration timeout;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong numbers = new AtomicLong();
     // The lane only
     private boolean changing;
-    private boolean introducing;
+    private boolean addingMember;
 
-    /** @param patience how long a change waits for Ratis to get to know a member */
-    Memberships(
+    /** @param timeout how long a change waits for Ratis to get to know a member */
+    MembershipChanges(
             MemberId self,
             RaftGroupId group,
             NodeRuntime runtime,
             PeerTransport peers,
             Lane lane,
             Supplier<Optional<RatisNode>> node,
-            Duration patience) {
+            Duration timeout) {
         this.self = self;
         this.group = group;
         this.runtime = runtime;
         this.peers = peers;
         this.lane = lane;
         this.node = node;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     void change(MembershipChange change, Bytes context, Consumer<ProposalFailure> onFailure) {
-        long deadline = runtime.clock().nanoseconds() + patience.toNanos();
+        long deadline = runtime.clock().nanoseconds() + timeout.toNanos();
         if (!lane.offer(() -> change(change, context, deadline, onFailure))) {
             onFailure.accept(new ProposalFailure.Overloaded());
         }
     }
 
     private void change(MembershipChange change, Bytes context, long deadline, Consumer<ProposalFailure> onFailure) {
-        Optional<RatisNode> running = node.get().filter(RatisNode::governs);
+        Optional<RatisNode> running = node.get().filter(RatisNode::isVotingLeader);
         if (running.isEmpty()) {
             onFailure.accept(new ProposalFailure.NotLeader(node.get().flatMap(RatisNode::leader)));
             return;
         }
         Optional<Configuration> current = settled(running.get());
-        if (changing || current.isEmpty() && !introducing) {
-            onFailure.accept(new ProposalFailure.Dropped("another change of membership is under way"));
-        } else if (introducing || current.isEmpty()) {
+        if (changing || current.isEmpty() && !addingMember) {
+            onFailure.accept(new ProposalFailure.Dropped("another membership change is in progress"));
+        } else if (addingMember || current.isEmpty()) {
             if (runtime.clock().nanoseconds() < deadline) {
                 runtime.schedule(lane, RETRY_PAUSE, () -> change(change, context, deadline, onFailure));
             } else {
-                onFailure.accept(new ProposalFailure.Dropped("a new member is still being brought up to date"));
+                onFailure.accept(new ProposalFailure.Dropped("a new member is still catching up"));
             }
         } else {
             begin(running.get(), current.get(), change, context, onFailure);
@@ -105,16 +105,16 @@ final class Memberships {
             MembershipChange change,
             Bytes context,
             Consumer<ProposalFailure> onFailure) {
-        Optional<Membership> wanted = after(current.carried().membership(), change);
+        Optional<Membership> wanted = after(current.payload().membership(), change);
         if (wanted.isEmpty()) {
-            onFailure.accept(new ProposalFailure.Dropped("the members do not allow " + change));
+            onFailure.accept(new ProposalFailure.Dropped("the current membership does not allow " + change));
             return;
         }
         Configuration next = current.next(
-                new Configuration.Carried(running.info().getCurrentTerm(), true, wanted.get(), context),
+                new Configuration.Payload(running.info().getCurrentTerm(), true, wanted.get(), context),
                 current::knows);
         if (next.voters().isEmpty()) {
-            onFailure.accept(new ProposalFailure.Dropped("no other voter is up to date yet"));
+            onFailure.accept(new ProposalFailure.Dropped("no other voter has caught up yet"));
             return;
         }
         changing = true;
@@ -166,9 +166,9 @@ final class Memberships {
     }
 
     /** Has Ratis get to know a member that it lacks, as soon as that one is connected. Called now and then, on the lane. */
-    void introduce() {
-        Optional<RatisNode> running = node.get().filter(RatisNode::governs);
-        if (changing || introducing || running.isEmpty()) {
+    void addMissingMember() {
+        Optional<RatisNode> running = node.get().filter(RatisNode::isVotingLeader);
+        if (changing || addingMember || running.isEmpty()) {
             return;
         }
         Optional<Configuration> current = settled(running.get());
@@ -176,7 +176,7 @@ final class Memberships {
             return;
         }
         Configuration known = current.get();
-        Optional<MemberId> missing = known.carried().membership().members().stream()
+        Optional<MemberId> missing = known.payload().membership().members().stream()
                 .map(Member::id)
                 .filter(id -> !known.knows(id) && !id.equals(self))
                 .filter(id -> peers.peerState(id).filter(PeerState::connected).isPresent())
@@ -184,16 +184,18 @@ final class Memberships {
         if (missing.isEmpty()) {
             return;
         }
-        Configuration.Carried before = known.carried();
+        Configuration.Payload before = known.payload();
         Configuration next = known.next(
-                new Configuration.Carried(before.term(), false, before.membership(), Bytes.EMPTY),
+                new Configuration.Payload(before.term(), false, before.membership(), Bytes.EMPTY),
                 id -> known.knows(id) || id.equals(missing.get()));
-        introducing = true;
+        addingMember = true;
         set(running.get(), next)
                 .whenComplete((reply, failure) -> onLane(() -> {
-                    introducing = false;
+                    addingMember = false;
                     if (failure != null || !reply.isSuccess()) {
-                        LOG.info("member {} is not up to date yet, it is tried again", missing.get());
+                        LOG.info(
+                                "member {} has not caught up yet; retrying to add it to the Ratis configuration",
+                                missing.get());
                     }
                 }));
     }

@@ -27,11 +27,11 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 
 /**
- * What Ratis takes for the replicated state: passes each committed entry on, once and in order. Ratis begins behind {@code base}, which
- * it takes for a snapshot. One for each start of Ratis.
+ * The state machine that Ratis sees: forwards each committed entry, once and in order. Ratis treats {@code base} as a snapshot and
+ * starts after it. Each start of Ratis gets a new instance.
  */
-final class CommittedLog extends BaseStateMachine {
-    /** What happens beside entries. */
+final class RatisStateMachine extends BaseStateMachine {
+    /** Callbacks for events other than entries. */
     interface Events {
         /** Ratis is about to append a command under the present term; an exception keeps it out of the log. */
         void beforeAppend(TransactionContext command) throws IOException;
@@ -62,25 +62,25 @@ final class CommittedLog extends BaseStateMachine {
     }
 
     private final Optional<TermIndex> base;
-    private final Delivery delivery;
+    private final ApplyQueue applyQueue;
     private final FirstPromise promise;
     private final DirectorySync sync;
     private final NodeRuntime runtime;
     private final Events events;
     private final ConcurrentNavigableMap<Long, RaftConfigurationProto> configurations = new ConcurrentSkipListMap<>();
-    private volatile AppliedState given;
+    private volatile AppliedState forwarded;
     private volatile boolean ready;
 
-    CommittedLog(
+    RatisStateMachine(
             AppliedState base,
-            Delivery delivery,
+            ApplyQueue applyQueue,
             FirstPromise promise,
             DirectorySync sync,
             NodeRuntime runtime,
             Events events) {
         this.base = Indexes.toRatis(base);
-        this.given = base;
-        this.delivery = delivery;
+        this.forwarded = base;
+        this.applyQueue = applyQueue;
         this.promise = promise;
         this.sync = sync;
         this.runtime = runtime;
@@ -88,8 +88,8 @@ final class CommittedLog extends BaseStateMachine {
     }
 
     /** The state after the last entry that was passed on. Any thread. */
-    AppliedState given() {
-        return given;
+    AppliedState forwarded() {
+        return forwarded;
     }
 
     @Override
@@ -164,10 +164,10 @@ final class CommittedLog extends BaseStateMachine {
      */
     private CommittedEntry entry(long index, long term, Optional<Configuration> configuration) {
         if (configuration.isPresent()) {
-            Configuration.Carried carried = configuration.get().carried();
-            boolean asked = carried.change() && carried.term() == term;
-            if (asked || !carried.membership().equals(given.membership())) {
-                return new CommittedEntry.MembershipChanged(index, term, carried.membership(), carried.context());
+            Configuration.Payload payload = configuration.get().payload();
+            boolean asked = payload.change() && payload.term() == term;
+            if (asked || !payload.membership().equals(forwarded.membership())) {
+                return new CommittedEntry.MembershipChanged(index, term, payload.membership(), payload.context());
             }
         }
         return new CommittedEntry.Blank(index, term);
@@ -178,12 +178,12 @@ final class CommittedLog extends BaseStateMachine {
         // A single voter elects itself without a request
         sync.afterTerm(entry.term());
         try {
-            delivery.apply(entry, bytes);
+            applyQueue.apply(entry, bytes);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the member stops");
+            throw new InterruptedIOException("the member is stopping");
         }
-        given = given.after(entry);
+        forwarded = forwarded.after(entry);
         if (entry instanceof CommittedEntry.MembershipChanged changed) {
             events.membersChanged(changed.membership());
         }
@@ -204,6 +204,7 @@ final class CommittedLog extends BaseStateMachine {
     @Override
     @SuppressWarnings("NullAway")
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        runtime.halt("Ratis could not write its log", cause);
+        runtime.halt(
+                "Ratis failed to write its log. Check the disk and its free space, then restart the member", cause);
     }
 }

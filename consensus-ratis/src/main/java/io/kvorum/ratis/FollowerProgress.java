@@ -12,23 +12,23 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
-/** How followers have answered this member, while it leads. Any thread. */
-final class Followers {
-    private record Answer(long term, long askedNanos, long answeredNanos, long match) {}
+/** The followers' latest responses to this member as the leader. Any thread. */
+final class FollowerProgress {
+    private record Response(long term, long sentNanos, long receivedNanos, long match) {}
 
-    private final Map<MemberId, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<MemberId, Response> responses = new ConcurrentHashMap<>();
 
     /**
      * A follower recognises this member as the leader of a term.
      *
-     * @param askedNanos when the request was sent that it answered
+     * @param sentNanos when the request was sent that it answered
      * @param match the last entry that is known to be in its log
      */
-    void answered(MemberId id, long term, long askedNanos, long answeredNanos, long match) {
-        answers.merge(
+    void onResponse(MemberId id, long term, long sentNanos, long receivedNanos, long match) {
+        responses.merge(
                 id,
-                new Answer(term, askedNanos, answeredNanos, match),
-                (before, now) -> before.term() == now.term() && before.askedNanos() > now.askedNanos() ? before : now);
+                new Response(term, sentNanos, receivedNanos, match),
+                (before, now) -> before.term() == now.term() && before.sentNanos() > now.sentNanos() ? before : now);
     }
 
     /** When the last requests of that term were sent by which a majority has confirmed this member; {@code now} if it is alone. */
@@ -48,8 +48,8 @@ final class Followers {
     }
 
     private long asked(MemberId id, long term) {
-        Answer answer = answers.get(id);
-        return answer == null || answer.term() != term ? Long.MIN_VALUE : answer.askedNanos();
+        Response response = responses.get(id);
+        return response == null || response.term() != term ? Long.MIN_VALUE : response.sentNanos();
     }
 
     /** What is known of the other members. */
@@ -58,10 +58,10 @@ final class Followers {
                 .map(Member::id)
                 .filter(id -> !id.equals(self))
                 .map(id -> {
-                    Answer answer = answers.get(id);
-                    return answer == null
+                    Response response = responses.get(id);
+                    return response == null
                             ? new ConsensusStatus.Peer(id, 0, 0)
-                            : new ConsensusStatus.Peer(id, answer.match(), answer.answeredNanos());
+                            : new ConsensusStatus.Peer(id, response.match(), response.receivedNanos());
                 })
                 .toList();
     }

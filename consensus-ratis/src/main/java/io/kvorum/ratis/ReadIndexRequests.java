@@ -15,37 +15,37 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Questions for the index that a reader must have applied. A leader answers when a majority has confirmed it by answers to requests that
- * were sent after the question. Others ask the leader, one question at a time for all who wait. Any thread.
+ * Serves read index requests. The leader responds once a majority has acknowledged heartbeats that were sent after the request. A
+ * follower forwards to the leader, with one request in flight for all waiting readers. Thread-safe.
  */
-final class Reads {
-    private record Question(long term, long askedNanos, long index, CompletableFuture<Long> answer) {}
+final class ReadIndexRequests {
+    private record PendingRead(long term, long sentNanos, long index, CompletableFuture<Long> response) {}
 
     private final MemberId self;
     private final PeerChannel channel;
     private final Clock clock;
-    private final Followers followers;
-    private final Duration patience;
-    private final Runnable askFollowers;
+    private final FollowerProgress followers;
+    private final Duration timeout;
+    private final Runnable sendHeartbeats;
     // Guarded by this
-    private List<Question> questions = new ArrayList<>();
+    private List<PendingRead> pending = new ArrayList<>();
     private Optional<CompletableFuture<Long>> next = Optional.empty();
     private boolean asking;
 
-    /** @param patience after so long without a confirmation a question fails */
-    Reads(
+    /** @param timeout after so long without a confirmation a request fails */
+    ReadIndexRequests(
             MemberId self,
             PeerChannel channel,
             Clock clock,
-            Followers followers,
-            Duration patience,
-            Runnable askFollowers) {
+            FollowerProgress followers,
+            Duration timeout,
+            Runnable sendHeartbeats) {
         this.self = self;
         this.channel = channel;
         this.clock = clock;
         this.followers = followers;
-        this.patience = patience;
-        this.askFollowers = askFollowers;
+        this.timeout = timeout;
+        this.sendHeartbeats = sendHeartbeats;
     }
 
     static ConsensusException noLeader(Optional<MemberId> leader) {
@@ -57,74 +57,73 @@ final class Reads {
         if (leader.isEmpty()) {
             return CompletableFuture.failedFuture(noLeader(leader));
         }
-        return leader.get().equals(self) ? askHere(node) : askThere(node, leader.get());
+        return leader.get().equals(self) ? readAsLeader(node) : forward(node, leader.get());
     }
 
     /** For this member and for others, if it leads. */
-    CompletableFuture<Long> askHere(RatisNode node) {
+    CompletableFuture<Long> readAsLeader(RatisNode node) {
         long term = node.info().getCurrentTerm();
         if (!node.leads()) {
             return CompletableFuture.failedFuture(noLeader(Optional.empty()));
         }
         long index = Indexes.fromRatis(node.log().getLastCommittedIndex());
         long now = clock.nanoseconds();
-        Question question = new Question(term, now, index, new CompletableFuture<>());
-        if (isConfirmed(node, question)) {
-            question.answer().complete(index);
-            return question.answer();
+        PendingRead read = new PendingRead(term, now, index, new CompletableFuture<>());
+        if (isConfirmed(node, read)) {
+            read.response().complete(index);
+            return read.response();
         }
         boolean first;
         synchronized (this) {
-            first = questions.isEmpty();
-            questions.add(question);
+            first = pending.isEmpty();
+            pending.add(read);
         }
         // Those that come meanwhile are asked for when this one is answered
         if (first) {
-            askFollowers.run();
+            sendHeartbeats.run();
         }
-        return question.answer();
+        return read.response();
     }
 
-    private boolean isConfirmed(RatisNode node, Question question) {
-        return followers.quorumNanos(node.configuration(), self, question.term(), clock.nanoseconds())
-                >= question.askedNanos();
+    private boolean isConfirmed(RatisNode node, PendingRead read) {
+        return followers.quorumNanos(node.configuration(), self, read.term(), clock.nanoseconds()) >= read.sentNanos();
     }
 
     /** A follower has answered, or time has passed. */
-    void look(RatisNode node) {
-        List<Question> confirmed = new ArrayList<>();
-        List<Question> failed = new ArrayList<>();
+    void checkPending(RatisNode node) {
+        List<PendingRead> confirmed = new ArrayList<>();
+        List<PendingRead> failed = new ArrayList<>();
         boolean others;
         synchronized (this) {
-            if (questions.isEmpty()) {
+            if (pending.isEmpty()) {
                 return;
             }
             boolean leads = node.info().isLeader();
             long term = node.info().getCurrentTerm();
-            long oldest = clock.nanoseconds() - patience.toNanos();
-            List<Question> waiting = new ArrayList<>();
-            for (Question question : questions) {
-                if (isConfirmed(node, question)) {
-                    confirmed.add(question);
-                } else if (!leads || question.term() != term || question.askedNanos() < oldest) {
-                    failed.add(question);
+            long oldest = clock.nanoseconds() - timeout.toNanos();
+            List<PendingRead> waiting = new ArrayList<>();
+            for (PendingRead read : pending) {
+                if (isConfirmed(node, read)) {
+                    confirmed.add(read);
+                } else if (!leads || read.term() != term || read.sentNanos() < oldest) {
+                    failed.add(read);
                 } else {
-                    waiting.add(question);
+                    waiting.add(read);
                 }
             }
-            questions = waiting;
+            pending = waiting;
             others = !waiting.isEmpty() && !confirmed.isEmpty();
         }
-        confirmed.forEach(question -> question.answer().complete(question.index()));
-        failed.forEach(question -> question.answer().completeExceptionally(noLeader(Optional.empty())));
+        confirmed.forEach(read -> read.response().complete(read.index()));
+        failed.forEach(read -> read.response().completeExceptionally(noLeader(Optional.empty())));
         if (others) {
-            askFollowers.run();
+            sendHeartbeats.run();
         }
     }
 
-    private synchronized CompletableFuture<Long> askThere(RatisNode node, MemberId leader) {
+    private synchronized CompletableFuture<Long> forward(RatisNode node, MemberId leader) {
         if (asking) {
-            // The question under way may be older than a write that this reader knows of
+            // The request in flight may be older than a write that this reader knows of
             CompletableFuture<Long> shared = next.orElseGet(CompletableFuture::new);
             next = Optional.of(shared);
             return shared.copy();
@@ -134,23 +133,23 @@ final class Reads {
     }
 
     private CompletableFuture<Long> call(RatisNode node, MemberId leader) {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
+        CompletableFuture<Long> response = new CompletableFuture<>();
         channel.call(
                         new PeerTarget.Known(leader),
                         PeerMessage.encode(PeerMessage.Kind.READ, ByteBuffer.allocate(0)),
-                        patience)
+                        timeout)
                 .whenComplete((bytes, failure) -> {
-                    askNext(node);
+                    forwardNext(node);
                     if (failure == null && bytes.length() == Long.BYTES) {
-                        answer.complete(bytes.toByteBuffer().getLong());
+                        response.complete(bytes.toByteBuffer().getLong());
                     } else {
-                        answer.completeExceptionally(noLeader(Optional.of(leader)));
+                        response.completeExceptionally(noLeader(Optional.of(leader)));
                     }
                 });
-        return answer;
+        return response;
     }
 
-    private void askNext(RatisNode node) {
+    private void forwardNext(RatisNode node) {
         Optional<CompletableFuture<Long>> waiting;
         synchronized (this) {
             waiting = next;
@@ -161,16 +160,16 @@ final class Reads {
             return;
         }
         Optional<MemberId> leader = node.leader().filter(id -> !id.equals(self));
-        CompletableFuture<Long> answer;
+        CompletableFuture<Long> response;
         if (leader.isPresent()) {
-            answer = call(node, leader.get());
+            response = call(node, leader.get());
         } else {
             synchronized (this) {
                 asking = false;
             }
-            answer = ask(node);
+            response = ask(node);
         }
-        answer.whenComplete((index, failure) -> {
+        response.whenComplete((index, failure) -> {
             if (failure == null) {
                 waiting.get().complete(index);
             } else {
@@ -184,15 +183,15 @@ final class Reads {
     }
 
     void stop() {
-        List<Question> left;
+        List<PendingRead> left;
         Optional<CompletableFuture<Long>> waiting;
         synchronized (this) {
-            left = questions;
-            questions = new ArrayList<>();
+            left = pending;
+            pending = new ArrayList<>();
             waiting = next;
             next = Optional.empty();
         }
-        left.forEach(question -> question.answer().completeExceptionally(noLeader(Optional.empty())));
-        waiting.ifPresent(answer -> answer.completeExceptionally(noLeader(Optional.empty())));
+        left.forEach(read -> read.response().completeExceptionally(noLeader(Optional.empty())));
+        waiting.ifPresent(response -> response.completeExceptionally(noLeader(Optional.empty())));
     }
 }

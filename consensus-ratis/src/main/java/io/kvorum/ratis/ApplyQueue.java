@@ -18,23 +18,23 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongConsumer;
 
 /**
- * Tells the machine, on its lane and in this order, of entries, leaders and snapshots, and asks it now and then to make durable what it
- * has. Ratis' thread for committed entries waits here while too much is on the way.
+ * Delivers entries, leader changes and snapshots to the state machine, in order and on its lane, and periodically asks it to make its
+ * state durable. Ratis' apply thread blocks here while the queue is full.
  */
-final class Delivery {
+final class ApplyQueue {
     private static final long WAITING_BYTES_MAX = 32 << 20;
     private static final int BATCH_MAX = 1_000;
     private static final long DURABLE_AFTER_BYTES = 64 << 20;
     private static final Duration DURABLE_INTERVAL = Duration.ofSeconds(10);
 
-    /** What the machine is told. */
+    /** A queued call of the state machine. */
     private sealed interface Step {
         /** @param bytes what the entry takes in memory, about */
         record Apply(CommittedEntry entry, long bytes) implements Step {}
 
-        record Leader(Optional<MemberId> leader, long term) implements Step {}
+        record LeaderChanged(Optional<MemberId> leader, long term) implements Step {}
 
-        record Leading(long term) implements Step {}
+        record BecameLeader(long term) implements Step {}
 
         record Install(SnapshotMeta meta, SnapshotSink sink, CompletableFuture<Void> done) implements Step {}
     }
@@ -56,11 +56,11 @@ final class Delivery {
     private long entriesSinceAsked;
 
     /**
-     * Makes a delivery.
+     * Creates the queue.
      *
      * @param onDurable hears up to which entry the machine is durable
      */
-    Delivery(
+    ApplyQueue(
             NodeRuntime runtime,
             ReplicatedStateMachine machine,
             AppliedState applied,
@@ -75,7 +75,7 @@ final class Delivery {
         runtime.schedule(machine.lane(), DURABLE_INTERVAL, this::durableInterval);
     }
 
-    /** Ends the delivery: what is on the way is dropped, and nobody waits any more. */
+    /** Drops what is queued, and releases blocked threads. */
     synchronized void stop() {
         stopped = true;
         notifyAll();
@@ -93,11 +93,11 @@ final class Delivery {
     }
 
     void leaderChanged(Optional<MemberId> leader, long term) {
-        add(new Step.Leader(leader, term));
+        add(new Step.LeaderChanged(leader, term));
     }
 
     void leading(long term) {
-        add(new Step.Leading(term));
+        add(new Step.BecameLeader(term));
     }
 
     /** Has a sealed snapshot take the place of the state. */
@@ -156,9 +156,9 @@ final class Delivery {
     }
 
     private void tell(Step step) {
-        if (step instanceof Step.Leader change) {
+        if (step instanceof Step.LeaderChanged change) {
             machine.onLeaderChanged(change.leader(), change.term());
-        } else if (step instanceof Step.Leading leading) {
+        } else if (step instanceof Step.BecameLeader leading) {
             machine.onLeading(leading.term());
         } else if (step instanceof Step.Install install) {
             if (install.meta().index() <= applied) {
@@ -174,19 +174,20 @@ final class Delivery {
     private void installed(Step.Install install, Throwable failure) {
         if (failure != null) {
             if (!stopped) {
-                runtime.halt("the snapshot of entry " + install.meta().index() + " could not be taken over", failure);
+                runtime.halt(
+                        "cannot install the snapshot at index " + install.meta().index(), failure);
             }
             install.done().completeExceptionally(failure);
             return;
         }
         // Entries wait until the lane knows how far the machine is now
-        Signal goOn = machine.lane().signal(() -> {
+        Signal resume = machine.lane().signal(() -> {
             applied = install.meta().index();
             installing = false;
             install.done().complete(null);
             signal.raise();
         });
-        goOn.raise();
+        resume.raise();
     }
 
     private void durableInterval() {

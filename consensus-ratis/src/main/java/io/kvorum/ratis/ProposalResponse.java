@@ -6,14 +6,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** What a leader answers to a member that has passed a proposal on: nothing if it is committed, or why it is not. */
-final class ProposalAnswer {
+/** The leader's response to a forwarded proposal: empty if it is committed, otherwise the failure. */
+final class ProposalResponse {
     private static final byte NOT_LEADER = 1;
     private static final byte DROPPED = 2;
     private static final byte OVERLOADED = 3;
     private static final byte UNKNOWN = 4;
 
-    private ProposalAnswer() {}
+    private ProposalResponse() {}
 
     static Bytes encode(Optional<ProposalFailure> failure) {
         if (failure.isEmpty()) {
@@ -35,13 +35,13 @@ final class ProposalAnswer {
                 ByteBuffer.allocate(1 + reason.length).put(code).put(reason).array());
     }
 
-    static Optional<ProposalFailure> decode(Bytes answer) {
-        if (answer.isEmpty()) {
+    static Optional<ProposalFailure> decode(Bytes response) {
+        if (response.isEmpty()) {
             return Optional.empty();
         }
-        String reason = answer.slice(1, answer.length() - 1).toUtf8();
+        String reason = response.slice(1, response.length() - 1).toUtf8();
         return Optional.of(
-                switch (answer.get(0)) {
+                switch (response.get(0)) {
                     case NOT_LEADER -> new ProposalFailure.NotLeader(Optional.empty());
                     case DROPPED -> new ProposalFailure.Dropped(reason);
                     case OVERLOADED -> new ProposalFailure.Overloaded();

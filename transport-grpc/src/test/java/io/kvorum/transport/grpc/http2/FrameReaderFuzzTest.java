@@ -9,6 +9,7 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -32,7 +33,12 @@ final class FrameReaderFuzzTest {
             ByteArrayOutputStream input = new ByteArrayOutputStream();
             for (int i = 0; i < 12; i++) {
                 byte[] frame = frame(random);
-                input.writeBytes(random.nextInt(6) == 0 ? Mutations.mutate(frame, random) : frame);
+                input.writeBytes(
+                        switch (random.nextInt(12)) {
+                            case 0, 1 -> Mutations.mutate(frame, random);
+                            case 2 -> resized(frame, random);
+                            default -> frame;
+                        });
             }
             String description = "seed " + seed + ", input " + HexFormat.of().formatHex(input.toByteArray());
             input.writeBytes(END);
@@ -41,6 +47,13 @@ final class FrameReaderFuzzTest {
             frames += expected.size();
         }
         assertThat(frames).isGreaterThan(2 * Mutations.SEEDS);
+    }
+
+    /** The first frame with one byte more or less, and a length field that says so. */
+    private static byte[] resized(byte[] frame, Random random) {
+        int length = Math.max(0, (Frames.number(frame, 0) >>> 8) + (random.nextBoolean() ? 1 : -1));
+        byte[] payload = Arrays.copyOfRange(frame, Frames.HEAD_BYTES, Frames.HEAD_BYTES + length);
+        return frame(frame[3] & 0xff, frame[4], Frames.number(frame, 5), payload);
     }
 
     private static byte[] frame(Random random) {

@@ -48,9 +48,10 @@ public final class ClientPort implements AutoCloseable {
     /**
      * Makes the chosen transports and binds them, before anything is known of the member (C74).
      *
-     * @throws ComponentException if a port cannot be bound
+     * @throws ComponentException if a port cannot be bound, or no transport serves it
      */
     public static ClientPort bind(Configuration configuration, NodeRuntime runtime, OpenResources resources) {
+        ClientEndpoints.checkHttpAddresses(configuration);
         ClientTransportContext context = new Context(
                 runtime,
                 ClientEndpoints.of(configuration),

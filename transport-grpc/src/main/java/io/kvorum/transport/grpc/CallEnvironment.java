@@ -1,11 +1,13 @@
 package io.kvorum.transport.grpc;
 
+import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.transport.grpc.connection.Connections;
 import io.kvorum.transport.netty.EventLoops;
+import io.kvorum.transport.netty.MethodMetrics;
 
 /**
  * What all calls of a transport share.
@@ -45,6 +47,10 @@ record CallEnvironment(
                 new ClientVersions(metrics, "unary"),
                 new ClientVersions(metrics, "stream"),
                 OpenStreams.within(runtime.clientMemory()));
+    }
+
+    MethodMetrics metricsOf(MethodDescriptor method) {
+        return new MethodMetrics(metrics, clock, timed, method);
     }
 
     Metrics.Counter receivedBytes() {

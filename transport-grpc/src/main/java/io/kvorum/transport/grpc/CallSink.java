@@ -5,6 +5,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.grpc.wire.MessageAnswer;
+import io.kvorum.transport.netty.MethodMetrics;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

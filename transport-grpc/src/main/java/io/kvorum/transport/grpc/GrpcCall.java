@@ -12,6 +12,7 @@ import io.kvorum.transport.grpc.wire.CallHeaders;
 import io.kvorum.transport.grpc.wire.CallListener;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.netty.CallAccount;
+import io.kvorum.transport.netty.MethodMetrics;
 import io.netty.channel.EventLoop;
 import java.security.cert.X509Certificate;
 import java.util.List;

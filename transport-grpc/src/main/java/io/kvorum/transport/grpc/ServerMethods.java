@@ -13,6 +13,7 @@ import io.kvorum.transport.grpc.wire.AnswerMarshaller;
 import io.kvorum.transport.grpc.wire.Inbound;
 import io.kvorum.transport.grpc.wire.RequestMarshaller;
 import io.kvorum.transport.grpc.wire.ServedMethod;
+import io.kvorum.transport.netty.MethodMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +73,7 @@ final class ServerMethods {
             Descriptors.MethodDescriptor names, Q request, UnaryCall.Method<Q, A> method) {
         RequestMarshaller<Q> requests = requests(request);
         MethodDescriptor<Inbound<Q>, A> descriptor = descriptor(names, requests, MethodType.UNARY);
-        MethodMetrics metrics = new MethodMetrics(environment, descriptor);
+        MethodMetrics metrics = environment.metricsOf(names);
         return new ServedMethod<>(
                 descriptor,
                 requests,
@@ -84,7 +85,7 @@ final class ServerMethods {
             Descriptors.MethodDescriptor names, Q request, MethodType type, StreamCall.Method<Q, A> method) {
         RequestMarshaller<Q> requests = requests(request);
         MethodDescriptor<Inbound<Q>, A> descriptor = descriptor(names, requests, type);
-        MethodMetrics metrics = new MethodMetrics(environment, descriptor);
+        MethodMetrics metrics = environment.metricsOf(names);
         return new ServedMethod<>(descriptor, requests, environment.sentBytes(), exchange -> {
             StreamCall<Q, A> stream =
                     new StreamCall<>(exchange, environment, metrics, type == MethodType.SERVER_STREAMING);

@@ -10,6 +10,7 @@ import io.kvorum.transport.grpc.wire.Demand;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.grpc.wire.Inbound;
 import io.kvorum.transport.netty.CallAccount;
+import io.kvorum.transport.netty.MethodMetrics;
 
 /**
  * A call with a stream of answers, and one request or many.

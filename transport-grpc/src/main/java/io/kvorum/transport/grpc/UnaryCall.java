@@ -9,6 +9,7 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.grpc.wire.Inbound;
 import io.kvorum.transport.grpc.wire.MessageAnswer;
+import io.kvorum.transport.netty.MethodMetrics;
 
 /**
  * A call with one request and one answer. It is its own reply and its own task, so that a call costs one object; the

@@ -106,7 +106,8 @@ final class HttpClientTransport implements ClientTransport {
     }
 
     private Router router(Services services) {
-        Gateway gateway = settings.gateway() ? new Gateway(services, runtime.clock(), settings) : null;
+        Gateway gateway =
+                settings.gateway() ? new Gateway(services, runtime.clock(), runtime.metrics(), settings) : null;
         Router router = new Router(gateway).pagesOf(monitoring).page("/debug/vars", Pages.variables());
         services.find(NodeHealth.class).ifPresent(health -> {
             router.page("/version", Pages.version(health));

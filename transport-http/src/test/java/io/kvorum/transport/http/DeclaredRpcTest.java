@@ -82,7 +82,7 @@ class DeclaredRpcTest {
                                     "Say",
                                     "grpc_type",
                                     "unary"))
-                    .isEqualTo(1);
+                    .isEqualTo(2);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.transport.http.gateway;
 
+import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.kvorum.api.ClientStream;
 import io.kvorum.api.CommonName;
@@ -12,6 +13,7 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.transport.http.exchange.GatewayErrors;
 import io.kvorum.transport.http.exchange.HttpAnswer;
 import io.kvorum.transport.http.exchange.HttpExchange;
@@ -20,6 +22,7 @@ import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.JsonSyntaxException;
 import io.kvorum.transport.http.json.MessageReader;
+import io.kvorum.transport.netty.MethodMetrics;
 import io.netty.util.concurrent.Future;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
@@ -29,6 +32,7 @@ import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** The services as JSON over HTTP: finds the route, reads the request, calls the service, writes the answer. */
@@ -41,9 +45,12 @@ public final class Gateway {
     private final MessageReader textReader = new MessageReader(BytesForm.UTF8);
     private final Services services;
     private final Clock clock;
+    private final Metrics metrics;
+    private final Map<MethodDescriptor, MethodMetrics> methodMetrics = new ConcurrentHashMap<>();
     private final HttpSettings settings;
 
-    public Gateway(Services services, Clock clock, HttpSettings settings) {
+    public Gateway(Services services, Clock clock, Metrics metrics, HttpSettings settings) {
+        this.metrics = metrics;
         this.services = services;
         this.clock = clock;
         this.settings = settings;
@@ -91,10 +98,15 @@ public final class Gateway {
         try {
             RequestContext context = context(exchange, route.call() instanceof Rpc.Unary);
             if (route.call() instanceof Rpc.Unary<S, Q, A> unary) {
-                unary.call(service, context, request(route, exchange), reply(exchange));
+                Q request = request(route, exchange);
+                CountedCall counted = count(route, context);
+                counted.received();
+                unary.call(service, context, request, counted.counting(reply(exchange)));
             } else if (route.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
                 Q request = request(route, exchange);
-                stream.call(service, context, request, new GatewayStream<>(exchange, context, clock));
+                CountedCall counted = count(route, context);
+                counted.received();
+                stream.call(service, context, request, new GatewayStream<>(exchange, context, clock, counted));
             } else if (route.call() instanceof Rpc.BothWays<S, Q, A> stream) {
                 open(route, stream, service, context, exchange);
             }
@@ -103,6 +115,12 @@ public final class Gateway {
         } catch (KvorumException refused) {
             exchange.answer(GatewayErrors.of(refused));
         }
+    }
+
+    private CountedCall count(Rpc<?, ?, ?> route, RequestContext context) {
+        MethodMetrics method =
+                methodMetrics.computeIfAbsent(route.method(), names -> new MethodMetrics(metrics, clock, false, names));
+        return CountedCall.start(method, context, clock);
     }
 
     private <Q extends Message> Q request(Rpc<?, Q, ?> route, HttpExchange exchange) {
@@ -128,11 +146,12 @@ public final class Gateway {
     /** The client may go on to say more (H51-H53). */
     private <S, Q extends Message, A> void open(
             Rpc<S, Q, A> rpc, Rpc.BothWays<S, Q, A> stream, S service, RequestContext context, HttpExchange exchange) {
-        GatewayStream<A> sink = new GatewayStream<>(exchange, context, clock);
+        CountedCall counted = count(rpc, context);
+        GatewayStream<A> sink = new GatewayStream<>(exchange, context, clock, counted);
         ClientStream<Q> client = stream.open(service, context, sink);
 
         ClientMessages<Q> messages = new ClientMessages<>(
-                text -> requests(text, rpc, exchange), client, sink::fail, exchange, settings.bodyBytesMax());
+                text -> requests(text, rpc, exchange, counted), client, sink::fail, exchange, settings.bodyBytesMax());
         sink.onEnd(() -> {
             messages.close();
             client.close();
@@ -141,10 +160,14 @@ public final class Gateway {
         exchange.readBody(messages::read);
     }
 
-    private <Q extends Message> List<Q> requests(byte[] json, Rpc<?, Q, ?> rpc, HttpExchange exchange) {
+    private <Q extends Message> List<Q> requests(
+            byte[] json, Rpc<?, Q, ?> rpc, HttpExchange exchange, CountedCall counted) {
         Reader text = new InputStreamReader(new ByteArrayInputStream(json), StandardCharsets.UTF_8.newDecoder());
         List<Q> requests = reader(exchange).readAll(text, rpc.request(), exchange.memory());
-        requests.forEach(this::checked);
+        for (Q request : requests) {
+            checked(request);
+            counted.received();
+        }
         return requests;
     }
 

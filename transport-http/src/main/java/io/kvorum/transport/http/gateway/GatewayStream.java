@@ -6,6 +6,7 @@ import io.kvorum.api.Sink;
 import io.kvorum.api.answer.Answer;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.transport.http.exchange.GatewayErrors;
 import io.kvorum.transport.http.exchange.HttpAnswer;
@@ -33,6 +34,7 @@ final class GatewayStream<T> implements Sink<T> {
 
     private final HttpExchange exchange;
     private final BytesForm form;
+    private final CountedCall counted;
     private volatile boolean busy;
 
     /** Memory for the element under way, or for the one that waited for it. Belongs to the event loop while {@link #busy}. */
@@ -46,7 +48,8 @@ final class GatewayStream<T> implements Sink<T> {
     private boolean ending;
     private boolean over;
 
-    GatewayStream(HttpExchange exchange, RequestContext context, Clock clock) {
+    GatewayStream(HttpExchange exchange, RequestContext context, Clock clock, CountedCall counted) {
+        this.counted = counted;
         this.exchange = exchange;
         this.form = Gateway.form(exchange);
         exchange.onDrain(() -> end(ErrorCode.STOPPED.exception()));
@@ -143,6 +146,7 @@ final class GatewayStream<T> implements Sink<T> {
         if (over || !hasBegun(HttpStatus.OK)) {
             return;
         }
+        counted.sent();
         element = new MessageWriter(next, form);
         write("{\"result\":");
     }
@@ -198,6 +202,7 @@ final class GatewayStream<T> implements Sink<T> {
         if (!ending) {
             ending = true;
             failure = reason;
+            counted.handled(reason == null ? StatusCode.OK : reason.status());
         }
         // What is on its way to a client that has gone never leaves.
         if (!over && (element == null || !exchange.isOpen())) {

@@ -1,16 +1,17 @@
-package io.kvorum.transport.grpc;
+package io.kvorum.transport.netty;
 
-import io.grpc.MethodDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Metrics;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What is measured of one method. The counters are present with 0 from the start for every status; how long calls take is
- * measured if {@link CallEnvironment#timed} says so.
+ * The {@code grpc_server_} metrics of one method, which gRPC and the JSON gateway share. The counters start at 0 for every status.
+ * Thread-safe.
  */
-final class MethodMetrics {
+public final class MethodMetrics {
     /** The bounds that the Prometheus client of etcd uses by default. */
     private static final double[] SECONDS = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10};
 
@@ -19,19 +20,20 @@ final class MethodMetrics {
     private final Metrics.Counter sent;
     private final Metrics metrics;
     private final String api;
-    private final Metrics.Histogram seconds;
+    private final Metrics.@Nullable Histogram seconds;
     private final Clock clock;
     private final Metrics.Counter[] handled = new Metrics.Counter[StatusCode.values().length];
 
-    MethodMetrics(CallEnvironment environment, MethodDescriptor<?, ?> method) {
-        metrics = environment.metrics();
-        api = api(method.getBareMethodName());
-        clock = environment.clock();
+    /** Registers the metrics of a method; the latency histogram only if {@code timed}. */
+    public MethodMetrics(Metrics metrics, Clock clock, boolean timed, MethodDescriptor method) {
+        this.metrics = metrics;
+        this.api = api(method.getName());
+        this.clock = clock;
         String[] labels = {
             "grpc_service",
-            method.getServiceName(),
+            method.getService().getFullName(),
             "grpc_method",
-            method.getBareMethodName(),
+            method.getName(),
             "grpc_type",
             type(method)
         };
@@ -42,7 +44,7 @@ final class MethodMetrics {
                 labels);
         sent = metrics.counter(
                 "grpc_server_msg_sent_total", "Total number of gRPC stream messages sent by the server.", labels);
-        seconds = !environment.timed()
+        seconds = !timed
                 ? null
                 : metrics.histogram(
                         "grpc_server_handling_seconds",
@@ -59,21 +61,21 @@ final class MethodMetrics {
     }
 
     /** A call begins; gives what {@link #handled} wants. */
-    long started() {
+    public long started() {
         started.increment();
         return seconds == null ? 0 : clock.nanoseconds();
     }
 
-    void received() {
+    public void received() {
         received.increment();
     }
 
-    void sent() {
+    public void sent() {
         sent.increment();
     }
 
     /** A stream ends because of what the client sent. */
-    void receiveFailed() {
+    public void receiveFailed() {
         metrics.counter(
                         "etcd_network_server_stream_failures_total",
                         "The total number of stream failures from the local server.",
@@ -85,7 +87,7 @@ final class MethodMetrics {
     }
 
     /** A call ends that has {@code begun}. */
-    void handled(StatusCode code, long begun) {
+    public void handled(StatusCode code, long begun) {
         handled[code.number()].increment();
         if (seconds != null) {
             seconds.observe((clock.nanoseconds() - begun) / 1e9);
@@ -102,11 +104,10 @@ final class MethodMetrics {
         };
     }
 
-    private static String type(MethodDescriptor<?, ?> method) {
-        return switch (method.getType()) {
-            case UNARY -> "unary";
-            case SERVER_STREAMING -> "server_stream";
-            case CLIENT_STREAMING, BIDI_STREAMING, UNKNOWN -> "bidi_stream";
-        };
+    private static String type(MethodDescriptor method) {
+        if (method.isClientStreaming()) {
+            return "bidi_stream";
+        }
+        return method.isServerStreaming() ? "server_stream" : "unary";
     }
 }

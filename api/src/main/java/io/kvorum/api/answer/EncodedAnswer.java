@@ -36,7 +36,7 @@ abstract class EncodedAnswer<M extends MessageLite> implements Answer<M> {
         try {
             return parser.parseFrom(answer.toByteArray());
         } catch (InvalidProtocolBufferException cause) {
-            throw new IllegalStateException("an answer holds a row that is no message", cause);
+            throw new IllegalStateException("a response contains a row that is not a valid protobuf message", cause);
         }
     }
 
@@ -46,7 +46,7 @@ abstract class EncodedAnswer<M extends MessageLite> implements Answer<M> {
         try {
             answer.encodeTo(out);
         } catch (IOException cause) {
-            throw new IllegalStateException("an answer is longer than its size", cause);
+            throw new IllegalStateException("a response is longer than its computed size", cause);
         }
         out.checkNoSpaceLeft();
         return bytes;

@@ -59,7 +59,7 @@ public final class EncodedEvents {
         try {
             Wire.writeRows(out, FIELD, events);
         } catch (IOException cause) {
-            throw new IllegalStateException("events are longer than their sizes", cause);
+            throw new IllegalStateException("events are longer than their computed sizes", cause);
         }
         out.checkNoSpaceLeft();
         return new EncodedEvents(UnsafeByteOperations.unsafeWrap(bytes), starts, 0, count);

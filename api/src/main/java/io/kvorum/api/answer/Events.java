@@ -32,7 +32,7 @@ public final class Events {
             out.writeBytes(Event.KV_FIELD_NUMBER, row);
             Wire.writeBytes(out, Event.PREV_KV_FIELD_NUMBER, previousRow);
         } catch (IOException cause) {
-            throw new IllegalStateException("a put event is longer than its size", cause);
+            throw new IllegalStateException("a put event is longer than its computed size", cause);
         }
         out.checkNoSpaceLeft();
         return UnsafeByteOperations.unsafeWrap(bytes);
@@ -62,7 +62,7 @@ public final class Events {
             Wire.writeInt64(out, KeyValue.MOD_REVISION_FIELD_NUMBER, modRevision);
             Wire.writeBytes(out, Event.PREV_KV_FIELD_NUMBER, previousRow);
         } catch (IOException cause) {
-            throw new IllegalStateException("a delete event is longer than its size", cause);
+            throw new IllegalStateException("a delete event is longer than its computed size", cause);
         }
         out.checkNoSpaceLeft();
         return UnsafeByteOperations.unsafeWrap(bytes);

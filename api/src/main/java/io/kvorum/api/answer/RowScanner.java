@@ -42,7 +42,7 @@ final class RowScanner {
         long length = varint(row, position);
         int start = position + varintLength(row, position);
         if (length < 0 || length > row.size() - start) {
-            throw malformed("a length of " + length + " at " + position + " of " + row.size());
+            throw malformed("invalid length " + length + " at " + position + " of " + row.size());
         }
         return start + (int) length;
     }
@@ -83,7 +83,7 @@ final class RowScanner {
                 return result;
             }
         }
-        throw malformed("a number without end before " + position);
+        throw malformed("unterminated varint before offset " + position);
     }
 
     private static int varintLength(ByteString row, int position) {
@@ -96,7 +96,7 @@ final class RowScanner {
 
     private static byte at(ByteString row, int position) {
         if (position >= row.size()) {
-            throw malformed("it ends inside a field, at " + position);
+            throw malformed("truncated inside a field, at offset " + position);
         }
         return row.byteAt(position);
     }
@@ -110,6 +110,6 @@ final class RowScanner {
     }
 
     private static IllegalArgumentException malformed(String detail) {
-        return new IllegalArgumentException("not a row: " + detail);
+        return new IllegalArgumentException("malformed row: " + detail);
     }
 }

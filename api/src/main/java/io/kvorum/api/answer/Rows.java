@@ -54,7 +54,7 @@ public final class Rows {
             writeContent(out, VALUE, value);
             Wire.writeInt64(out, LEASE, lease);
         } catch (IOException cause) {
-            throw new IllegalStateException("a row is longer than its size", cause);
+            throw new IllegalStateException("a row is longer than its computed size", cause);
         }
         out.checkNoSpaceLeft();
         return row;

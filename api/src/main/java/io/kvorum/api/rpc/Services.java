@@ -100,7 +100,7 @@ public final class Services {
         public <S> Builder add(Class<S> service, S implementation) {
             Objects.requireNonNull(implementation, "implementation");
             if (services.putIfAbsent(service, service.cast(implementation)) != null) {
-                throw new IllegalStateException("service given twice: " + service.getName());
+                throw new IllegalStateException("service registered twice: " + service.getName());
             }
             return this;
         }

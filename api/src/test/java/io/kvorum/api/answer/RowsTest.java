@@ -99,7 +99,7 @@ class RowsTest {
             Rows.value(row);
             Rows.withoutValue(row);
         } catch (IllegalArgumentException expected) {
-            assertThat(expected).hasMessageStartingWith("not a row: ");
+            assertThat(expected).hasMessageStartingWith("malformed row: ");
         }
     }
 

@@ -50,7 +50,7 @@ public final class AuditLog implements AutoCloseable {
         this.losses = runtime.metrics()
                 .counter(
                         "kvorum_audit_lines_lost_total",
-                        "Lines that are missing in the audit log because the disk did not take them.");
+                        "Audit log lines dropped because the disk was too slow or a write failed.");
     }
 
     /**
@@ -109,7 +109,10 @@ public final class AuditLog implements AutoCloseable {
             torn = false;
         } catch (IOException failure) {
             torn = true;
-            LOGGER.atError().setCause(failure).addKeyValue("file", path).log("cannot write to the audit log");
+            LOGGER.atError()
+                    .setCause(failure)
+                    .addKeyValue("file", path)
+                    .log("failed to write to the audit log; lines are dropped until the file is writable again");
             synchronized (queue) {
                 lose(lines.size());
             }

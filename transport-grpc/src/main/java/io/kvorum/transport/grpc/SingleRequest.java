@@ -23,14 +23,16 @@ final class SingleRequest<Q> implements ClientStream<Q> {
         if (request == null) {
             request = next;
         } else {
-            sink.fail(KvorumException.withText(StatusCode.INTERNAL, "more than one request in the call", Retry.NEVER));
+            sink.fail(KvorumException.withText(
+                    StatusCode.INTERNAL, "received more than one request for a server-streaming call", Retry.NEVER));
         }
     }
 
     @Override
     public void halfClose() {
         if (request == null) {
-            sink.fail(KvorumException.withText(StatusCode.INTERNAL, "a call without a request", Retry.NEVER));
+            sink.fail(KvorumException.withText(
+                    StatusCode.INTERNAL, "received no request for a server-streaming call", Retry.NEVER));
         } else {
             method.accept(request);
         }

@@ -45,7 +45,8 @@ final class UnaryCall<Q, A> extends GrpcCall<Q, A> implements Reply<A>, Runnable
         if (message.refusal() != null) {
             fail(message.refusal());
         } else if (request != null) {
-            fail(KvorumException.withText(StatusCode.INTERNAL, "more than one request in a unary call", Retry.NEVER));
+            fail(KvorumException.withText(
+                    StatusCode.INTERNAL, "received more than one request for a unary call", Retry.NEVER));
         } else if (arrival.complete(message.bytes()) < 0) {
             fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
         } else {
@@ -59,7 +60,7 @@ final class UnaryCall<Q, A> extends GrpcCall<Q, A> implements Reply<A>, Runnable
             return;
         }
         if (request == null) {
-            fail(KvorumException.withText(StatusCode.INTERNAL, "a unary call without a request", Retry.NEVER));
+            fail(KvorumException.withText(StatusCode.INTERNAL, "received no request for a unary call", Retry.NEVER));
         } else if (refusal != null) {
             fail(refusal);
         } else {

@@ -67,7 +67,7 @@ final class CleanPaths implements HttpHandler {
         try {
             return new URI(null, null, path, null).toASCIIString();
         } catch (URISyntaxException impossible) {
-            throw new IllegalArgumentException("a clean path is no address: " + path, impossible);
+            throw new IllegalArgumentException("the normalized path is not a valid URI: " + path, impossible);
         }
     }
 

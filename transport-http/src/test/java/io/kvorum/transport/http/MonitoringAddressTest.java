@@ -73,7 +73,7 @@ class MonitoringAddressTest {
         HttpResponse<String> early = get("/readyz");
 
         assertThat(early.statusCode()).isEqualTo(503);
-        assertThat(early.body()).contains("[-]linearizable_read failed: clients are not served yet");
+        assertThat(early.body()).contains("[-]linearizable_read failed: the member is not serving clients yet");
         node.serve();
         assertThat(get("/readyz").statusCode()).isEqualTo(200);
     }

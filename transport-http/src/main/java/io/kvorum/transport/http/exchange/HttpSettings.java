@@ -33,25 +33,26 @@ public record HttpSettings(
     public static final String ALL = "*";
 
     public static final ConfigKey<String> CORS = ConfigKey.text(
-                    "cors", ALL, "Origins whose web pages may read answers, as URLs separated by commas; * allows all.")
+                    "cors",
+                    ALL,
+                    "Origins allowed to make cross-origin (CORS) requests, as comma-separated URLs; * allows all.")
             .withPlainName();
 
     public static final ConfigKey<String> HOST_WHITELIST = ConfigKey.text(
                     "host-whitelist",
                     ALL,
-                    "Host names under which plain HTTP requests are answered, separated by commas; * allows all.")
+                    "Host names accepted in HTTP requests without TLS, comma-separated; * allows all.")
             .withPlainName();
 
     public static final ConfigKey<Boolean> GATEWAY = ConfigKey.bool(
-                    "enable-grpc-gateway", true, "Whether the services are reachable as JSON under /v3/.")
+                    "enable-grpc-gateway", true, "Enables the JSON gateway under /v3/.")
             .withPlainName();
 
-    public static final ConfigKey<Boolean> V2 = ConfigKey.bool(
-                    "enable-v2", false, "Whether the v2 API of etcd is there, under /v2/.")
+    public static final ConfigKey<Boolean> V2 = ConfigKey.bool("enable-v2", false, "Enables etcd's v2 API under /v2/.")
             .withPlainName();
 
     public static final ConfigKey<Boolean> CONSOLE = ConfigKey.bool(
-                    "enable-ui", true, "Whether browsers find a console under /ui/. It needs enable-grpc-gateway.")
+                    "enable-ui", true, "Enables the web console under /ui/. Requires enable-grpc-gateway.")
             .withPlainName();
 
     public static final List<ConfigKey<?>> KEYS = List.of(CORS, HOST_WHITELIST, GATEWAY, V2, CONSOLE);

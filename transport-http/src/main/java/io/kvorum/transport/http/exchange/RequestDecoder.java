@@ -63,7 +63,8 @@ public final class RequestDecoder extends HttpRequestDecoder implements RequestS
         int hosts = request.headers().getAll(HttpHeaderNames.HOST).size();
         boolean needed = !request.protocolVersion().equals(HttpVersion.HTTP_1_0);
         if (request.decoderResult().isSuccess() && (hosts > 1 || needed && hosts == 0)) {
-            request.setDecoderResult(DecoderResult.failure(new IllegalArgumentException("not one Host header")));
+            request.setDecoderResult(
+                    DecoderResult.failure(new IllegalArgumentException("expected exactly one Host header")));
         }
     }
 

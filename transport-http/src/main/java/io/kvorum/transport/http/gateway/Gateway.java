@@ -92,7 +92,7 @@ public final class Gateway {
     private <S, Q extends Message, A> void call(String path, Rpc<S, Q, A> route, HttpExchange exchange) {
         S service = services.find(route.service()).orElse(null);
         if (service == null) {
-            exchange.answer(GatewayErrors.of(StatusCode.UNIMPLEMENTED, "unknown service of " + path));
+            exchange.answer(GatewayErrors.of(StatusCode.UNIMPLEMENTED, "unknown service for path " + path));
             return;
         }
         try {

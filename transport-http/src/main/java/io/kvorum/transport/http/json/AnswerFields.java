@@ -74,7 +74,7 @@ record AnswerFields(FieldDescriptor field, Object value) {
         } else if (value instanceof Answer<?> other) {
             return ofMessage((Message) other.toMessage());
         }
-        throw new IllegalArgumentException("no answer: " + value.getClass());
+        throw new IllegalArgumentException("unsupported response type: " + value.getClass());
     }
 
     private static List<AnswerFields> ofOperation(OperationAnswer answer) {
@@ -109,7 +109,7 @@ record AnswerFields(FieldDescriptor field, Object value) {
         try {
             return KeyValue.parseFrom(in);
         } catch (IOException cause) {
-            throw new IllegalStateException("an answer holds a row that is no message", cause);
+            throw new IllegalStateException("a response contains a row that is not a valid protobuf message", cause);
         }
     }
 

@@ -40,7 +40,7 @@ final class JsonInteger {
     /** The token, which must be a number. */
     static long read(JsonParser in, boolean signed, int bits) throws IOException {
         if (!in.currentToken().isNumeric()) {
-            throw JsonSyntaxException.at(in, "wanted a number");
+            throw JsonSyntaxException.at(in, "expected a number");
         }
         return parse(in, in.getText(), signed, bits);
     }
@@ -68,7 +68,7 @@ final class JsonInteger {
     }
 
     private static JsonSyntaxException notInRange(JsonParser in, String number) {
-        return JsonSyntaxException.at(in, "not a whole number in range: " + MessageReader.shortened(number));
+        return JsonSyntaxException.at(in, "not an integer in the allowed range: " + MessageReader.shortened(number));
     }
 
     private static boolean isPlain(String number) {

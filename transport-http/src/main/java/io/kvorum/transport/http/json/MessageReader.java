@@ -188,7 +188,7 @@ public final class MessageReader {
 
         private void require(JsonToken token, String name) {
             if (in.currentToken() != token) {
-                throw JsonSyntaxException.at(in, "wanted " + name);
+                throw JsonSyntaxException.at(in, "expected " + name);
             }
         }
 
@@ -248,14 +248,14 @@ public final class MessageReader {
                 case STRING -> utf8(string()).toStringUtf8();
                 case BOOLEAN -> {
                     if (!in.currentToken().isBoolean()) {
-                        throw JsonSyntaxException.at(in, "wanted true or false");
+                        throw JsonSyntaxException.at(in, "expected true or false");
                     }
                     yield in.currentToken() == JsonToken.VALUE_TRUE;
                 }
                 case ENUM -> enumValue(field.getEnumType());
                 case INT -> (int) JsonInteger.read(in, field, 32);
                 case LONG -> JsonInteger.read(in, field, 64);
-                case FLOAT, DOUBLE -> throw new IllegalStateException("no message has a " + field.getType());
+                case FLOAT, DOUBLE -> throw new IllegalStateException("unsupported field type " + field.getType());
             };
         }
 
@@ -280,7 +280,7 @@ public final class MessageReader {
             }
             require(JsonToken.START_OBJECT, "a text, or {\"" + BytesForm.BASE64_FIELD + "\":…}");
             if (in.nextToken() != JsonToken.FIELD_NAME || !in.currentName().equals(BytesForm.BASE64_FIELD)) {
-                throw JsonSyntaxException.at(in, "wanted \"" + BytesForm.BASE64_FIELD + "\"");
+                throw JsonSyntaxException.at(in, "expected \"" + BytesForm.BASE64_FIELD + "\"");
             }
             in.nextToken();
             ByteString value = base64(field);
@@ -294,7 +294,7 @@ public final class MessageReader {
             try {
                 return ByteString.copyFrom(StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text)));
             } catch (CharacterCodingException half) {
-                throw JsonSyntaxException.at(in, "half a character");
+                throw JsonSyntaxException.at(in, "unpaired surrogate in a string");
             }
         }
 

@@ -77,7 +77,7 @@ final class MessageSchemas {
         out.writeObjectFieldStart("properties");
         out.writeObjectFieldStart("code");
         out.writeStringField("type", "integer");
-        out.writeStringField("description", "Status code of gRPC.");
+        out.writeStringField("description", "gRPC status code.");
         out.writeEndObject();
         out.writeObjectFieldStart("message");
         out.writeStringField("type", "string");

@@ -35,7 +35,7 @@ public final class OpenApiDocument {
             out.setPrettyPrinter(new DefaultPrettyPrinter());
             new OpenApiDocument(rpcs).write(out, version);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory cannot be written", impossible);
+            throw new UncheckedIOException("failed to generate the OpenAPI document", impossible);
         }
         return bytes.toByteArray();
     }
@@ -48,7 +48,7 @@ public final class OpenApiDocument {
         out.writeStringField("version", version);
         out.writeStringField(
                 "description",
-                "Keys and values are base64. Numbers of 64 bits come as text, and may be sent as text or as numbers.");
+                "Keys and values are base64-encoded. 64-bit integers are returned as strings, and accepted as strings or numbers.");
         out.writeEndObject();
         out.writeObjectFieldStart("paths");
         for (Map.Entry<String, Rpc<?, ?, ?>> path : paths.entrySet()) {
@@ -63,7 +63,8 @@ public final class OpenApiDocument {
         out.writeObjectFieldStart("token");
         out.writeStringField("type", "http");
         out.writeStringField("scheme", "bearer");
-        out.writeStringField("description", "From /v3/auth/authenticate; needed while users are switched on.");
+        out.writeStringField(
+                "description", "Token from /v3/auth/authenticate; required when authentication is enabled.");
         out.writeEndObject();
         out.writeEndObject();
         out.writeEndObject();
@@ -88,15 +89,15 @@ public final class OpenApiDocument {
         out.writeObjectFieldStart("200");
         String answer = schemas.reference(rpc.method().getOutputType());
         if (rpc.call() instanceof Rpc.Unary) {
-            out.writeStringField("description", "The answer.");
+            out.writeStringField("description", "The response.");
             writeContent(out, answer);
         } else {
-            out.writeStringField("description", "A line of JSON for each answer, until either side ends the stream.");
+            out.writeStringField("description", "One line of JSON per response, until either side closes the stream.");
             writeContent(out, schemas.lineOf(rpc.method().getOutputType()));
         }
         out.writeEndObject();
         out.writeObjectFieldStart("default");
-        out.writeStringField("description", "Why there is no answer.");
+        out.writeStringField("description", "The error.");
         writeContent(out, rpc.call() instanceof Rpc.Unary ? MessageSchemas.ERROR : MessageSchemas.ERROR_LINE);
         out.writeEndObject();
         out.writeEndObject();

@@ -50,12 +50,12 @@ public final class HealthChecks {
                     if (serves.getAsBoolean()) {
                         read.ask(exchange, false, outcome);
                     } else {
-                        outcome.accept("clients are not served yet");
+                        outcome.accept("the member is not serving clients yet");
                     }
                 };
             case "non_learner" ->
                 (exchange, outcome) -> outcome.accept(health.isLearner() ? "not supported for learner" : null);
-            default -> throw new IllegalArgumentException("no check " + name);
+            default -> throw new IllegalArgumentException("unknown check " + name);
         };
     }
 

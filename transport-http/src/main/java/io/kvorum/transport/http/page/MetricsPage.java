@@ -48,7 +48,8 @@ public final class MetricsPage implements HttpHandler {
         if (!lane.offer(() -> answer(exchange))) {
             underWay.decrementAndGet();
             refused.increment();
-            exchange.answer(HttpAnswer.error(HttpStatus.UNAVAILABLE, "too many requests for metrics"));
+            exchange.answer(
+                    HttpAnswer.error(HttpStatus.UNAVAILABLE, "too many concurrent metrics requests; retry later"));
         }
     }
 

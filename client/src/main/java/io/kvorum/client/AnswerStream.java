@@ -1,43 +1,94 @@
 package io.kvorum.client;
 
 import com.google.protobuf.Parser;
+import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Stream;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Answers of one call, one after the other: a snapshot, a large range, the leaders of an election. What is not taken yet is held back at
- * the member, except for 1 MiB. One thread takes; another may close.
+ * The responses of a server-streaming call: the chunks of a snapshot or a large range, or the leaders of an election. The client buffers
+ * at most 1 MiB; flow control holds back the rest. Until the first response, a failed call is retried like a call with one response;
+ * after it, the failure is reported. One thread reads; any thread may close.
  *
- * @param <A> an answer
+ * @param <A> the response type
  */
 public final class AnswerStream<A> implements AutoCloseable {
-    private final Http2Stream stream;
-    private final Deadline deadline;
-    private final int largest;
-    private final Parser<A> parser;
+    private static final Set<String> READ_ONLY =
+            Set.of("etcdserverpb.KV/RangeStream", "etcdserverpb.Maintenance/Snapshot", "v3electionpb.Election/Observe");
 
-    AnswerStream(Http2Stream stream, Deadline deadline, int largest, Parser<A> parser) {
-        this.stream = stream;
+    private final Calls calls;
+    private final String method;
+    private final byte[] request;
+    private final Deadline deadline;
+    private final Parser<A> parser;
+    private volatile OpenStream current;
+    private volatile boolean closed;
+    private boolean responded;
+    private int logins;
+    private int failures;
+
+    AnswerStream(Calls calls, String method, byte[] request, Deadline deadline, Parser<A> parser) {
+        this.calls = calls;
+        this.method = method;
+        this.request = request;
         this.deadline = deadline;
-        this.largest = largest;
         this.parser = parser;
+        current = calls.open(method, false, deadline, deadline);
+        sendRequest();
+    }
+
+    private void sendRequest() {
+        try {
+            current.stream().send(request, true, deadline);
+        } catch (EtcdException failure) {
+            current.stream().close();
+            throw failure;
+        }
     }
 
     /**
-     * Waits for the next answer; empty behind the last one.
+     * Waits for the next response; empty after the last one.
      *
-     * @throws EtcdException if the call has failed, be it in the midst
+     * @throws EtcdException if the call fails, possibly after some responses
      */
     public Optional<A> next() {
-        byte[] answer = stream.next(deadline, largest);
-        return answer == null ? Optional.empty() : Optional.of(Exchange.parsed(answer, parser));
+        while (true) {
+            try {
+                byte[] response = current.stream().next(deadline, calls.largestAnswer());
+                responded = true;
+                return response == null ? Optional.empty() : Optional.of(Exchange.parsed(response, parser));
+            } catch (EtcdException failure) {
+                if (closed || !mayRetry(failure)) {
+                    throw failure;
+                }
+                current.stream().close();
+                current = calls.open(method, false, deadline, deadline);
+                if (closed) {
+                    current.stream().close();
+                }
+                sendRequest();
+            }
+        }
     }
 
-    /** Ends the call if there is more of it. */
+    private boolean mayRetry(EtcdException failure) {
+        if (calls.loginExpired(current, failure)) {
+            return !responded && logins++ < Calls.LOGINS_MAX;
+        }
+        calls.avoid(current, failure);
+        return !responded
+                && failure.status() == StatusCode.UNAVAILABLE
+                && (failure.retry() == Retry.SAFE || READ_ONLY.contains(method))
+                && calls.mayWait(failure, ++failures, deadline);
+    }
+
+    /** Cancels the call unless it has finished. */
     @Override
     public void close() {
-        stream.close();
+        closed = true;
+        current.stream().close();
     }
 }

@@ -21,7 +21,7 @@ final class Calls implements AutoCloseable {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** A token that expires as soon as it is given must not keep a call going for ever. */
-    private static final int LOGINS_MAX = 3;
+    static final int LOGINS_MAX = 3;
 
     private final Members members;
     private final Settings settings;
@@ -59,6 +59,10 @@ final class Calls implements AutoCloseable {
         return new Calls(members, settings, login, ids, time, only, id);
     }
 
+    Calls persistent() {
+        return new Calls(members, settings.withPersistence(), login, ids, timeout, only, id);
+    }
+
     Calls at(String endpoint) {
         return new Calls(members, settings, login, ids, timeout, members.named(endpoint), id);
     }
@@ -85,33 +89,35 @@ final class Calls implements AutoCloseable {
 
     /** A call that changes nothing. */
     <A> A read(String method, MessageLite request, Parser<A> parser) {
-        return call(method, request, parser, Repeat.ALWAYS, settings.timeout());
+        return read(method, request, Exchange.reader(parser));
+    }
+
+    <A> A read(String method, MessageLite request, ResponseReader<A> reader) {
+        return call(method, request, reader, Repeat.ALWAYS, settings.timeout());
     }
 
     /** One that changes keys or leases. */
     <A> A write(String method, MessageLite request, Parser<A> parser) {
-        return call(method, request, parser, Repeat.WITH_ID, settings.timeout());
+        return call(method, request, Exchange.reader(parser), Repeat.WITH_ID, settings.timeout());
     }
 
     /** One that changes something else. */
     <A> A change(String method, MessageLite request, Parser<A> parser) {
-        return call(method, request, parser, Repeat.NEVER, settings.timeout());
+        return call(method, request, Exchange.reader(parser), Repeat.NEVER, settings.timeout());
     }
 
     /** One that is answered when others have done something, be it tomorrow. */
     <A> A await(String method, MessageLite request, Parser<A> parser) {
-        return call(method, request, parser, Repeat.NEVER, Duration.ZERO);
+        return call(method, request, Exchange.reader(parser), Repeat.NEVER, Duration.ZERO);
     }
 
     /** One request, whose answers are taken one by one. */
     <A> AnswerStream<A> stream(String method, MessageLite request, Parser<A> parser) {
         Deadline deadline = Deadline.in(timeout == null ? Duration.ZERO : timeout);
-        Http2Stream stream = open(method, false, deadline, deadline);
-        stream.send(request.toByteArray(), true, deadline);
-        return new AnswerStream<>(stream, deadline, settings.largestAnswer(), parser);
+        return new AnswerStream<>(this, method, request.toByteArray(), deadline, parser);
     }
 
-    private <A> A call(String method, MessageLite request, Parser<A> parser, Repeat repeat, Duration usual) {
+    private <A> A call(String method, MessageLite request, ResponseReader<A> reader, Repeat repeat, Duration usual) {
         Deadline deadline = Deadline.in(timeout == null ? usual : timeout);
         byte[] content = request.toByteArray();
         String name = repeat != Repeat.WITH_ID ? "" : id != null ? id : settings.requestIds() ? ids.next() : "";
@@ -129,7 +135,7 @@ final class Calls implements AutoCloseable {
                 if (doubtful != null && !ids.remembered(connection, metadata, share)) {
                     throw doubtful;
                 }
-                A answer = once(connection, method, content, metadata, share, parser);
+                A answer = once(connection, method, content, metadata, share, reader);
                 member.served();
                 return answer;
             } catch (EtcdException failure) {
@@ -161,6 +167,10 @@ final class Calls implements AutoCloseable {
         return only == null ? members.count() - 1 : 0;
     }
 
+    int memberCount() {
+        return others() + 1;
+    }
+
     private Member member() {
         members.start();
         return only == null ? members.choose() : only;
@@ -172,10 +182,10 @@ final class Calls implements AutoCloseable {
             byte[] content,
             Map<String, String> metadata,
             Deadline deadline,
-            Parser<A> parser) {
+            ResponseReader<A> reader) {
         try (Http2Stream stream = connection.open(method, metadata, deadline)) {
             stream.send(content, true, deadline);
-            A answer = Exchange.answer(stream, deadline, settings.largestAnswer(), parser);
+            A answer = Exchange.answer(stream, deadline, settings.largestAnswer(), reader);
             if (metadata.containsKey(RequestIds.HEADER)) {
                 ids.note(stream);
             }
@@ -213,8 +223,8 @@ final class Calls implements AutoCloseable {
     }
 
     /** Each member is asked once without a pause; then they get time to recover. False if there is none left. */
-    private boolean mayWait(EtcdException failure, int failures, Deadline deadline) {
-        int members = others() + 1;
+    boolean mayWait(EtcdException failure, int failures, Deadline deadline) {
+        int members = memberCount();
         if (failures % members != 0) {
             return !deadline.passed();
         }
@@ -233,20 +243,21 @@ final class Calls implements AutoCloseable {
      * @param patience how long a member is looked for, if not for the usual time
      * @param whole when the member ends the call
      */
-    Http2Stream open(String method, boolean leaderWanted, Deadline patience, Deadline whole) {
+    OpenStream open(String method, boolean leaderWanted, Deadline patience, Deadline whole) {
         Deadline limit = patience.orIn(settings.timeout());
         int failures = 0;
         while (true) {
             Member member = member();
             try {
                 Http2Connection connection = member.connected(limit);
-                Map<String, String> metadata = new HashMap<>(metadata(login.token(connection, limit), ""));
+                String token = login.token(connection, limit);
+                Map<String, String> metadata = new HashMap<>(metadata(token, ""));
                 if (leaderWanted) {
                     metadata.put("hasleader", "true");
                 }
                 Http2Stream stream = connection.open(method, metadata, whole);
                 member.served();
-                return stream;
+                return new OpenStream(stream, member, token);
             } catch (EtcdException failure) {
                 members.leave(member);
                 if (!passes(failure) || !mayWait(failure, ++failures, limit)) {
@@ -256,9 +267,25 @@ final class Calls implements AutoCloseable {
         }
     }
 
-    /** Whether a stream that ended so may be opened anew. */
-    boolean mayResume(EtcdException failure) {
-        return passes(failure) || login.renewed(failure);
+    /** Whether the stream failed because of its token. If so, the next call logs in again. */
+    boolean loginExpired(OpenStream failed, EtcdException failure) {
+        return login.renewed(failure, failed.token());
+    }
+
+    /** Sends later calls to another member, if the failure is one that another member may not have. */
+    void avoid(OpenStream failed, EtcdException failure) {
+        if (isTransient(failure)) {
+            members.leave(failed.member());
+        }
+    }
+
+    /** Whether a stream that failed this way may succeed later or elsewhere. A stopping member may cancel its calls. */
+    static boolean isTransient(EtcdException failure) {
+        return passes(failure)
+                || failure.status() == StatusCode.DEADLINE_EXCEEDED
+                || failure.is(ErrorCode.CANCELED)
+                || failure.is(ErrorCode.CONTEXT_CANCELED)
+                        && !Thread.currentThread().isInterrupted();
     }
 
     /** For what is asked now. */

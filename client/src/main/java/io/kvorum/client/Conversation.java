@@ -2,44 +2,54 @@ package io.kvorum.client;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Stream;
 import java.util.Optional;
 
 /**
- * Requests and answers of one call, at one member. One thread sends, one takes; any may close.
+ * A bidirectional streaming call to one member. It is not resumed after a failure, but the next call logs in again or goes to another
+ * member, as the failure requires. One thread sends and one reads; any thread may close.
  *
- * @param <A> an answer
+ * @param <A> the response type
  */
 public final class Conversation<A> implements AutoCloseable {
-    private final Http2Stream stream;
-    private final int largest;
+    private final Calls calls;
+    private final OpenStream call;
     private final Parser<A> parser;
+    private volatile boolean closed;
 
-    Conversation(Http2Stream stream, int largest, Parser<A> parser) {
-        this.stream = stream;
-        this.largest = largest;
+    Conversation(Calls calls, OpenStream call, Parser<A> parser) {
+        this.calls = calls;
+        this.call = call;
         this.parser = parser;
     }
 
-    /** Sends a request. Waits while the member takes no more. */
+    /** Sends a request. Blocks while the flow-control window is exhausted. */
     public void send(MessageLite request) {
-        stream.send(request.toByteArray(), false, Deadline.NEVER);
+        call.stream().send(request.toByteArray(), false, Deadline.NEVER);
     }
 
     /**
-     * Waits for the next answer; empty behind the last one.
+     * Waits for the next response; empty after the last one.
      *
-     * @throws io.kvorum.client.error.EtcdException if the call has failed
+     * @throws EtcdException if the call has failed
      */
     public Optional<A> next() {
-        byte[] answer = stream.next(Deadline.NEVER, largest);
-        return answer == null ? Optional.empty() : Optional.of(Exchange.parsed(answer, parser));
+        try {
+            byte[] response = call.stream().next(Deadline.NEVER, calls.largestAnswer());
+            return response == null ? Optional.empty() : Optional.of(Exchange.parsed(response, parser));
+        } catch (EtcdException failure) {
+            if (!closed && !calls.loginExpired(call, failure)) {
+                calls.avoid(call, failure);
+            }
+            throw failure;
+        }
     }
 
-    /** Ends the call. */
+    /** Cancels the call. */
     @Override
     public void close() {
-        stream.close();
+        closed = true;
+        call.stream().close();
     }
 }

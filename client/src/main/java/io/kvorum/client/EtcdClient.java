@@ -3,6 +3,8 @@ package io.kvorum.client;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
@@ -52,6 +54,11 @@ public final class EtcdClient implements AutoCloseable {
     /** This client, whose calls may take so long, all attempts together; zero for no limit. */
     public EtcdClient within(Duration time) {
         return new EtcdClient(calls.within(time), leases);
+    }
+
+    /** Returns a view that retries until its timeout, even if the client was built with {@code persistent(false)}. */
+    public EtcdClient persistent() {
+        return new EtcdClient(calls.persistent(), leases);
     }
 
     /**
@@ -171,13 +178,33 @@ public final class EtcdClient implements AutoCloseable {
         return watcher;
     }
 
+    /** Returns an empty group of watches that share one stream. It connects at the first call of {@link WatchGroup#next}. */
+    public WatchGroup watchGroup() {
+        return new WatchGroup(calls);
+    }
+
     /** Makes a lease, and renews it until it is closed. */
     public KeptLease keep(Duration timeToLive) {
         long asked = System.nanoTime();
         LeaseGrantResponse granted = lease().leaseGrant(LeaseGrantRequest.newBuilder()
                 .setTTL(Math.max(1, timeToLive.toSeconds()))
                 .build());
-        return leases.keep(granted.getID(), asked, granted.getTTL());
+        return leases.keep(granted.getID(), asked, granted.getTTL(), renewal -> {});
+    }
+
+    /**
+     * Renews an existing lease now, and then after each third of its TTL until the result is closed. If the lease does not exist, the
+     * result is already {@link KeptLease#lost() lost}.
+     *
+     * @param renewals receives every response, including a last one with a TTL of 0: the first on the calling thread, the others on the
+     *     thread that renews all leases, so it must not block. If it throws there, renewal stops and the lease is reported as lost
+     */
+    public KeptLease keep(long id, Consumer<? super LeaseKeepAliveResponse> renewals) {
+        long asked = System.nanoTime();
+        LeaseKeepAliveResponse first = lease().leaseKeepAlive(
+                        LeaseKeepAliveRequest.newBuilder().setID(id).build());
+        renewals.accept(first);
+        return leases.keep(id, asked, first.getTTL(), renewals);
     }
 
     /** Ends all calls and watches. Leases expire within their time to live. Returns when no thread of the client is left. */

@@ -8,10 +8,14 @@ import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Map;
 
 /** One request and one answer at one member. */
 final class Exchange {
+    private static final int BUFFERED_BYTES = 1 << 20;
+
     private Exchange() {}
 
     static <A> A ask(
@@ -23,26 +27,56 @@ final class Exchange {
             Parser<A> parser) {
         try (Http2Stream stream = member.open(method, metadata, deadline)) {
             stream.send(request, true, deadline);
-            return answer(stream, deadline, Integer.MAX_VALUE, parser);
+            return answer(stream, deadline, Integer.MAX_VALUE, reader(parser));
         }
     }
 
-    /** Reads the answer and that nothing follows. */
-    static <A> A answer(Http2Stream stream, Deadline deadline, int largest, Parser<A> parser) {
-        byte[] answer = stream.next(deadline, largest);
-        if (answer == null || stream.next(deadline, largest) != null) {
-            throw new EtcdException(
-                    StatusCode.INTERNAL, "not exactly one answer, as there should be", Retry.UNKNOWN_OUTCOME, null);
+    /** Reads the only response and the status after it. */
+    static <A> A answer(Http2Stream stream, Deadline deadline, int largest, ResponseReader<A> reader) {
+        Http2Stream.Body body = stream.nextBody(deadline, largest);
+        if (body != null) {
+            try {
+                A response = reader.read(body, body.remaining());
+                body.skipNBytes(body.remaining());
+                if (stream.nextBody(deadline, largest) == null) {
+                    return response;
+                }
+            } catch (IOException malformed) {
+                throw malformed(malformed);
+            }
         }
-        return parsed(answer, parser);
+        String text = body == null ? "the server sent no response" : "the server sent more than one response";
+        throw new EtcdException(StatusCode.INTERNAL, text, Retry.UNKNOWN_OUTCOME, null);
+    }
+
+    /** Parses a large message while it arrives, so that its bytes are not held beside the result. */
+    static <A> ResponseReader<A> reader(Parser<A> parser) {
+        return new ResponseReader<>() {
+            @Override
+            public A read(InputStream message, int length) throws IOException {
+                if (length > BUFFERED_BYTES) {
+                    return parser.parseFrom(message);
+                }
+                byte[] bytes = new byte[length];
+                message.readNBytes(bytes, 0, length);
+                return parser.parseFrom(bytes);
+            }
+        };
     }
 
     static <A> A parsed(byte[] answer, Parser<A> parser) {
         try {
             return parser.parseFrom(answer);
-        } catch (InvalidProtocolBufferException damaged) {
-            throw new EtcdException(
-                    StatusCode.INTERNAL, "an answer that cannot be read", Retry.UNKNOWN_OUTCOME, damaged);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw malformed(malformed);
         }
+    }
+
+    private static EtcdException malformed(IOException cause) {
+        return new EtcdException(
+                StatusCode.INTERNAL,
+                "cannot parse the server's response: " + cause.getMessage(),
+                Retry.UNKNOWN_OUTCOME,
+                cause);
     }
 }

@@ -1,8 +1,10 @@
 package io.kvorum.client;
 
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * A lease that the client renews until it is closed or lost. Keys that are attached to it stay meanwhile. Any thread.
@@ -10,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 public final class KeptLease implements AutoCloseable {
     private final LeaseKeeper keeper;
     private final long id;
+    private final Consumer<? super LeaseKeepAliveResponse> renewals;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
 
     /** When the next renewal is due, and when the lease ends without one; {@link System#nanoTime}. */
@@ -17,7 +20,13 @@ public final class KeptLease implements AutoCloseable {
 
     private volatile long end;
 
-    KeptLease(LeaseKeeper keeper, long id, long granted, long seconds) {
+    KeptLease(
+            LeaseKeeper keeper,
+            long id,
+            long granted,
+            long seconds,
+            Consumer<? super LeaseKeepAliveResponse> renewals) {
+        this.renewals = renewals;
         this.keeper = keeper;
         this.id = id;
         renewed(granted, seconds);
@@ -61,6 +70,16 @@ public final class KeptLease implements AutoCloseable {
         long life = Duration.ofSeconds(Math.min(seconds, 1_000_000_000)).toNanos();
         due = asked + life / 3;
         end = asked + life;
+    }
+
+    /** A failing callback must not stop the thread that renews all leases. */
+    void report(LeaseKeepAliveResponse response) {
+        try {
+            renewals.accept(response);
+        } catch (RuntimeException failure) {
+            close();
+            lost.completeExceptionally(failure);
+        }
     }
 
     void postpone(long nanos) {

@@ -2,6 +2,8 @@ package io.kvorum.client;
 
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
@@ -26,6 +28,12 @@ public final class LeaseCalls {
     /** Ends a lease, and deletes its keys. */
     public LeaseRevokeResponse leaseRevoke(LeaseRevokeRequest request) {
         return calls.write("etcdserverpb.Lease/LeaseRevoke", request, LeaseRevokeResponse.parser());
+    }
+
+    /** Renews a lease once. A TTL of 0 in the response means that the lease does not exist. */
+    public LeaseKeepAliveResponse leaseKeepAlive(LeaseKeepAliveRequest request) {
+        // Safe to retry, and a stream with one request has one response.
+        return calls.read("etcdserverpb.Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.parser());
     }
 
     /** Says how long a lease has, and on request which keys. */

@@ -10,21 +10,29 @@ import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /** Renews all leases of a client, those that are due together in one call. One thread, which lives while there are leases. */
 final class LeaseKeeper {
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** After any other error the renewal is retried until the lease may have expired: giving up early would lose it for certain. */
+    private static final Set<StatusCode> REJECTIONS = Set.of(
+            StatusCode.PERMISSION_DENIED,
+            StatusCode.UNAUTHENTICATED,
+            StatusCode.INVALID_ARGUMENT,
+            StatusCode.UNIMPLEMENTED);
+
     private final Calls calls;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final Map<Long, KeptLease> leases = new LinkedHashMap<>();
+    private final Set<KeptLease> leases = new LinkedHashSet<>();
     private boolean running;
     private boolean closed;
 
@@ -33,14 +41,18 @@ final class LeaseKeeper {
     }
 
     /** @param granted {@link System#nanoTime} before it was asked for */
-    KeptLease keep(long id, long granted, long seconds) {
-        KeptLease lease = new KeptLease(this, id, granted, seconds);
+    KeptLease keep(long id, long granted, long seconds, Consumer<? super LeaseKeepAliveResponse> renewals) {
+        KeptLease lease = new KeptLease(this, id, granted, seconds, renewals);
+        if (seconds <= 0) {
+            lease.expired();
+            return lease;
+        }
         lock.lock();
         try {
             if (closed) {
                 throw EtcdException.unreached("the client was closed", null);
             }
-            leases.put(id, lease);
+            leases.add(lease);
             if (!running) {
                 calls.start("etcd-client leases", this::run);
                 running = true;
@@ -55,7 +67,7 @@ final class LeaseKeeper {
     void forget(KeptLease lease) {
         lock.lock();
         try {
-            leases.remove(lease.id(), lease);
+            leases.remove(lease);
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -87,7 +99,7 @@ final class LeaseKeeper {
                 long now = System.nanoTime();
                 long wait = Long.MAX_VALUE;
                 List<KeptLease> due = new ArrayList<>();
-                for (KeptLease lease : leases.values()) {
+                for (KeptLease lease : leases) {
                     wait = Math.min(wait, lease.dueIn(now));
                     if (lease.dueIn(now) <= 0) {
                         due.add(lease);
@@ -113,8 +125,16 @@ final class LeaseKeeper {
         long shortest = due.stream().mapToLong(KeptLease::left).min().orElse(0);
         Deadline deadline = Deadline.in(Duration.ofNanos(Math.max(PAUSE, shortest / 2)));
         long asked = System.nanoTime();
-        try (Http2Stream stream = calls.open("etcdserverpb.Lease/LeaseKeepAlive", true, deadline, deadline)) {
+        OpenStream open = calls.open("etcdserverpb.Lease/LeaseKeepAlive", true, deadline, deadline);
+        try (Http2Stream stream = open.stream()) {
             renew(stream, due, asked, deadline);
+        } catch (EtcdException failure) {
+            if (calls.loginExpired(open, failure)) {
+                // Not a rejection: the next attempt has a new token.
+                throw EtcdException.unreached(failure.text(), failure);
+            }
+            calls.avoid(open, failure);
+            throw failure;
         }
     }
 
@@ -128,7 +148,7 @@ final class LeaseKeeper {
             for (int i = 0; i < due.size(); i++) {
                 byte[] answer = stream.next(deadline, calls.largestAnswer());
                 if (answer == null) {
-                    throw EtcdException.unreached("the member has not renewed all leases", null);
+                    throw EtcdException.unreached("the member closed the stream before renewing all leases", null);
                 }
                 note(due, Exchange.parsed(answer, LeaseKeepAliveResponse.parser()), asked);
             }
@@ -143,6 +163,7 @@ final class LeaseKeeper {
     private void note(List<KeptLease> due, LeaseKeepAliveResponse answer, long asked) {
         for (KeptLease lease : due) {
             if (lease.id() == answer.getID()) {
+                lease.report(answer);
                 if (answer.getTTL() > 0) {
                     lease.renewed(asked, answer.getTTL());
                 } else {
@@ -154,7 +175,7 @@ final class LeaseKeeper {
     }
 
     private void failed(List<KeptLease> due, EtcdException failure) {
-        boolean passes = failure.status() == StatusCode.DEADLINE_EXCEEDED || calls.mayResume(failure);
+        boolean passes = !REJECTIONS.contains(failure.status());
         for (KeptLease lease : due) {
             if (lease.left() <= 0) {
                 forget(lease);

@@ -65,12 +65,6 @@ final class Login {
         }
     }
 
-    /** As below, for the token that is known now. */
-    boolean renewed(EtcdException refusal) {
-        String present = token;
-        return renewed(refusal, present == null ? "" : present);
-    }
-
     /** Whether another token may help against this error; the next call asks for one then. */
     boolean renewed(EtcdException refusal, String used) {
         boolean old = refusal.is(ErrorCode.INVALID_AUTH_TOKEN)

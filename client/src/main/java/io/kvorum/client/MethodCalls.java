@@ -20,6 +20,11 @@ public final class MethodCalls {
         return calls.read(method, request, answers);
     }
 
+    /** Like {@link #read}, but passes the response to a reader while it arrives, so that it need not fit in memory. */
+    public <A> A readIncrementally(String method, MessageLite request, ResponseReader<A> reader) {
+        return calls.read(method, request, reader);
+    }
+
     /** A call that may change something. */
     public <A> A change(String method, MessageLite request, Parser<A> answers) {
         return calls.change(method, request, answers);
@@ -32,7 +37,6 @@ public final class MethodCalls {
 
     /** Many requests, and answers to them. */
     public <A> Conversation<A> converse(String method, Parser<A> answers) {
-        return new Conversation<>(
-                calls.open(method, true, calls.limit(), Deadline.NEVER), calls.largestAnswer(), answers);
+        return new Conversation<>(calls, calls.open(method, true, calls.limit(), Deadline.NEVER), answers);
     }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.client;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
@@ -54,7 +55,10 @@ final class RequestIds {
                 try {
                     stream.next(deadline, Integer.MAX_VALUE);
                 } catch (EtcdException refused) {
-                    // A user without rights gets the id back, too.
+                    // Kvorum echoes the id even with an error. An unavailable endpoint says nothing about the cluster.
+                    if (refused.status() == StatusCode.UNAVAILABLE && stream.header(HEADER) == null) {
+                        throw refused;
+                    }
                 }
                 note(stream);
             }

@@ -17,4 +17,22 @@ record Settings(
         boolean balanced,
         boolean persistent,
         boolean requestIds,
-        int largestAnswer) {}
+        int largestAnswer) {
+
+    Settings withPersistence() {
+        return new Settings(
+                endpoints,
+                timeout,
+                connectTimeout,
+                silence,
+                patience,
+                tls,
+                user,
+                password,
+                token,
+                balanced,
+                true,
+                requestIds,
+                largestAnswer);
+    }
+}

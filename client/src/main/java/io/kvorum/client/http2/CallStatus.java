@@ -6,25 +6,35 @@ import io.kvorum.client.error.EtcdException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** What the headers of an answer say about the call. */
+/** Reads the outcome of a call from the headers and trailers of its response. */
 final class CallStatus {
     private CallStatus() {}
 
-    /**
-     * Returns if it went well.
-     *
-     * @param first headers before the answer, null if none came
-     * @param last those at its end, empty if none came
-     */
-    static void check(@Nullable Map<String, String> first, Map<String, String> last) {
-        String number = last.get("grpc-status");
+    /** Whether these are interim headers (1xx), which the real ones follow. */
+    static boolean isInformational(Map<String, String> headers) {
+        return headers.getOrDefault(":status", "").startsWith("1");
+    }
+
+    /** Whether the first headers of a response come from a gRPC server. */
+    static boolean isGrpc(Map<String, String> headers) {
+        return headers.containsKey("grpc-status")
+                || "200".equals(headers.get(":status"))
+                        && headers.getOrDefault("content-type", "").startsWith("application/grpc");
+    }
+
+    /** Throws unless the trailers report success. */
+    static void check(String server, Map<String, String> trailers) {
+        String number = trailers.get("grpc-status");
         if (number == null) {
-            throw noGrpc(first);
+            throw new EtcdException(
+                    StatusCode.UNAVAILABLE,
+                    server + " ended the call without a gRPC status; a proxy may have interrupted it",
+                    Retry.UNKNOWN_OUTCOME,
+                    null);
         }
         if (!number.equals("0")) {
-            throw EtcdException.answered(code(number), text(last.getOrDefault("grpc-message", "")));
+            throw EtcdException.answered(code(number), text(trailers.getOrDefault("grpc-message", "")));
         }
     }
 
@@ -37,9 +47,12 @@ final class CallStatus {
         }
     }
 
-    /** Something that speaks HTTP/2 has answered, such as a proxy, and not etcd. */
-    private static EtcdException noGrpc(@Nullable Map<String, String> first) {
-        String http = first == null ? "none" : first.getOrDefault(":status", "none");
+    /**
+     * The error for a response from something other than etcd, such as a proxy's error page. The outcome is unknown even for 502 and
+     * 503: proxies also send these when the backend fails after it has received the request.
+     */
+    static EtcdException notGrpc(String server, Map<String, String> headers) {
+        String http = headers.getOrDefault(":status", "none");
         StatusCode code = switch (http) {
             case "401" -> StatusCode.UNAUTHENTICATED;
             case "403" -> StatusCode.PERMISSION_DENIED;
@@ -47,8 +60,12 @@ final class CallStatus {
             case "429", "502", "503", "504" -> StatusCode.UNAVAILABLE;
             default -> StatusCode.UNKNOWN;
         };
-        return new EtcdException(
-                code, "an answer that is not etcd's, with HTTP status " + http, Retry.UNKNOWN_OUTCOME, null);
+        String advice = code == StatusCode.UNAVAILABLE
+                ? "a proxy at this address is overloaded or cannot reach its backend"
+                : "check that this is an etcd client endpoint, and that any proxy before it forwards gRPC";
+        String text = server + " returned HTTP status " + http + " (content type "
+                + headers.getOrDefault("content-type", "none") + "), not a gRPC response; " + advice;
+        return new EtcdException(code, text, Retry.UNKNOWN_OUTCOME, null);
     }
 
     /** Bytes that do not fit into a header are written as a percent sign and their number. */

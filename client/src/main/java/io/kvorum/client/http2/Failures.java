@@ -11,10 +11,10 @@ public final class Failures {
     /** Also what is buried in causes. */
     public static String reason(Throwable failure) {
         if (failure instanceof EOFException) {
-            return "the other side has closed it";
+            return "the server closed the connection";
         }
         if (failure instanceof SocketTimeoutException) {
-            return "no answer in time";
+            return "timed out";
         }
         return HandshakeFailure.reason(failure)
                 .map(reason -> "the TLS handshake failed: " + reason)

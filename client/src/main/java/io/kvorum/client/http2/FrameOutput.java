@@ -21,10 +21,14 @@ final class FrameOutput {
 
     private final OutputStream out;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Deque<byte[]> waiting = new ArrayDeque<>();
+    private final Deque<ControlFrame> waiting = new ArrayDeque<>();
 
     /** When the present write began, {@link System#nanoTime}; 0 for none. */
     private volatile long since;
+
+    /** @param onWrite runs under the output lock, so that no other frame comes between it and this one */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record ControlFrame(byte[] bytes, @Nullable Runnable onWrite) {}
 
     FrameOutput(OutputStream socket) {
         out = new BufferedOutputStream(socket, 2 * Frames.USUAL_FRAME);
@@ -73,6 +77,19 @@ final class FrameOutput {
 
     /** A short frame, soon: by this thread, or by the one that writes now. */
     void control(int type, int flags, int stream, byte[] payload) throws IOException {
+        control(type, flags, stream, payload, null);
+    }
+
+    /**
+     * Acknowledges a SETTINGS frame and applies it in the same step. The server may enforce the old values until it reads the
+     * acknowledgement, and the new ones from then on (RFC 9113, section 6.5.3).
+     */
+    void acknowledgeSettings(Runnable apply) throws IOException {
+        control(Frames.SETTINGS, Frames.ACK, 0, new byte[0], apply);
+    }
+
+    private void control(int type, int flags, int stream, byte[] payload, @Nullable Runnable onWrite)
+            throws IOException {
         byte[] frame = new byte[9 + payload.length];
         frame[2] = (byte) payload.length;
         frame[3] = (byte) type;
@@ -81,9 +98,9 @@ final class FrameOutput {
         System.arraycopy(payload, 0, frame, 9, payload.length);
         synchronized (waiting) {
             if (waiting.size() == WAITING_MAX) {
-                throw new IOException("the server demands answers faster than it reads them");
+                throw new IOException("the server sends PING or SETTINGS frames without reading the acknowledgements");
             }
-            waiting.add(frame);
+            waiting.add(new ControlFrame(frame, onWrite));
         }
         writeWaiting();
     }
@@ -92,8 +109,11 @@ final class FrameOutput {
         while (anythingWaits() && lock.tryLock()) {
             try {
                 since = System.nanoTime() | 1;
-                for (byte[] frame = take(); frame != null; frame = take()) {
-                    out.write(frame);
+                for (ControlFrame frame = take(); frame != null; frame = take()) {
+                    if (frame.onWrite() != null) {
+                        frame.onWrite().run();
+                    }
+                    out.write(frame.bytes());
                 }
                 out.flush();
             } finally {
@@ -109,7 +129,7 @@ final class FrameOutput {
         }
     }
 
-    private byte @Nullable [] take() {
+    private @Nullable ControlFrame take() {
         synchronized (waiting) {
             return waiting.poll();
         }

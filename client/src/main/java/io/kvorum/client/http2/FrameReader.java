@@ -8,60 +8,53 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads frames and tells the connection what they mean. One thread. */
+/** Parses and validates frames (RFC 9113, section 6). Any invalid frame is treated as a connection error. Not thread-safe. */
 final class FrameReader {
-    /** Headers of one answer, bytes: etcd's are a few hundred. */
+    /** Limit of one header block, in bytes, counting the header of each CONTINUATION frame. etcd's have a few hundred. */
     private static final int HEADERS_MAX = 1 << 16;
 
-    private static final String FOREIGN = "no etcd answers there: what does, does not speak HTTP/2";
+    private static final int FRAME_HEADER = 9;
+    private static final int LARGEST_FRAME_SIZE = (1 << 24) - 1;
 
-    /** The first byte of what a server says that expects TLS. */
+    /** The first byte that a server sends if it expects TLS. */
     private static final int TLS_ALERT = 0x15;
 
-    private static final String SILENT =
-            "the other side has closed the connection at once; if it speaks TLS, write https:// before its address";
+    private static final String NOT_HTTP2 = "the server does not speak HTTP/2, so it is not an etcd client endpoint";
+
+    private static final String CLOSED_AT_ONCE =
+            "the server closed the connection immediately; if it uses TLS, write https:// before its address";
 
     private final DataInputStream in;
-    private final StreamTable streams;
-    private final Http2Connection connection;
+    private final FrameListener listener;
     private int length;
     private int type;
     private int flags;
     private int stream;
 
-    /** Bytes of the connection's window that the server does not know to be free again. */
-    private int unreturned;
-
-    FrameReader(DataInputStream in, StreamTable streams, Http2Connection connection) {
+    FrameReader(DataInputStream in, FrameListener listener) {
         this.in = in;
-        this.streams = streams;
-        this.connection = connection;
+        this.listener = listener;
     }
 
-    /** The first frame, which says what the server wants. */
+    /** Reads the server's connection preface, a SETTINGS frame. */
     void greeting() throws IOException {
         try {
             begin();
         } catch (EOFException closed) {
-            throw new IOException(SILENT, closed);
+            throw new IOException(CLOSED_AT_ONCE, closed);
         }
         if (length >> 16 == TLS_ALERT) {
-            throw new IOException("it speaks TLS: write https:// before its address");
+            throw new IOException("the server uses TLS: write https:// before its address");
         }
         if (type != Frames.SETTINGS || stream != 0 || length > Frames.USUAL_FRAME) {
-            throw new IOException(FOREIGN);
+            throw new IOException(NOT_HTTP2);
         }
-        handle(in.readNBytes(length));
+        handle(payload());
     }
 
     void next() throws IOException {
         begin();
-        if (length > Frames.USUAL_FRAME) {
-            throw new IOException("a frame of " + length + " bytes, more than was agreed on");
-        }
-        byte[] payload = new byte[length];
-        in.readFully(payload);
-        handle(payload);
+        handle(payload());
     }
 
     private void begin() throws IOException {
@@ -71,91 +64,129 @@ final class FrameReader {
         stream = in.readInt() & Integer.MAX_VALUE;
     }
 
+    private byte[] payload() throws IOException {
+        require(length <= Frames.USUAL_FRAME, "it exceeds the maximum frame size");
+        byte[] payload = new byte[length];
+        in.readFully(payload);
+        return payload;
+    }
+
     private void handle(byte[] payload) throws IOException {
         switch (type) {
             case Frames.DATA -> data(payload);
             case Frames.HEADERS -> headers(payload);
-            case Frames.RESET -> streams.reset(stream, number(payload, 0));
+            case Frames.STREAM_PRIORITY -> {
+                requireShape(stream != 0, length == 5);
+                requireOtherDependency(payload, 0);
+            }
+            case Frames.RESET -> {
+                requireShape(stream != 0, length == 4);
+                listener.reset(stream, Frames.number(payload, 0));
+            }
             case Frames.SETTINGS -> settings(payload);
             case Frames.PING -> {
-                if ((flags & Frames.ACK) == 0) {
-                    number(payload, 4);
-                    connection.ping(payload);
+                requireShape(stream == 0, length == 8);
+                if (!has(Frames.ACK)) {
+                    listener.ping(payload);
                 }
             }
             case Frames.GO_AWAY -> {
-                number(payload, 4);
-                String text = new String(payload, 8, payload.length - 8, StandardCharsets.UTF_8);
-                connection.leave(number(payload, 0) & Integer.MAX_VALUE, text.isEmpty() ? "" : ": " + text);
+                requireShape(stream == 0, length >= 8);
+                listener.goAway(unsigned31(payload, 0), new String(payload, 8, length - 8, StandardCharsets.UTF_8));
             }
-            case Frames.WINDOW_UPDATE -> streams.window(stream, number(payload, 0) & Integer.MAX_VALUE);
-            case Frames.PUSH_PROMISE, Frames.CONTINUATION -> throw new IOException("a frame that nobody asked for");
+            case Frames.WINDOW_UPDATE -> {
+                requireShape(true, length == 4);
+                require(unsigned31(payload, 0) > 0, "the window increment is 0");
+                listener.windowUpdate(stream, unsigned31(payload, 0));
+            }
+            case Frames.PUSH_PROMISE -> require(false, "server push is disabled");
+            case Frames.CONTINUATION -> require(false, "no header block is open");
             default -> {
-                // Priorities, and what later versions add.
+                // Unknown frame types must be ignored.
             }
         }
-    }
-
-    private static int number(byte[] payload, int at) throws IOException {
-        if (payload.length < at + 4) {
-            throw new IOException("a frame that is cut off");
-        }
-        return Frames.number(payload, at);
     }
 
     private void settings(byte[] payload) throws IOException {
-        if ((flags & Frames.ACK) != 0) {
+        requireShape(stream == 0, has(Frames.ACK) ? length == 0 : length % 6 == 0);
+        if (has(Frames.ACK)) {
             return;
         }
         Map<Integer, Integer> values = new HashMap<>();
-        for (int at = 0; at < payload.length; at += 6) {
-            values.put((payload[at] & 0xff) << 8 | payload[at + 1] & 0xff, number(payload, at + 2));
+        for (int at = 0; at < length; at += 6) {
+            int name = (payload[at] & 0xff) << 8 | payload[at + 1] & 0xff;
+            int value = Frames.number(payload, at + 2);
+            require(isValidSetting(name, value), "a setting is out of range");
+            if (name <= Frames.MAX_FRAME_SIZE) {
+                values.put(name, value);
+            }
         }
-        connection.settings(values);
+        listener.settings(values);
+    }
+
+    private static boolean isValidSetting(int name, int value) {
+        return switch (name) {
+            case Frames.ENABLE_PUSH, Frames.ENABLE_CONNECT_PROTOCOL -> value == 0 || value == 1;
+            case Frames.INITIAL_WINDOW_SIZE -> value >= 0;
+            case Frames.MAX_FRAME_SIZE -> value >= Frames.USUAL_FRAME && value <= LARGEST_FRAME_SIZE;
+            default -> true;
+        };
     }
 
     private void data(byte[] payload) throws IOException {
-        int padding = padding(payload);
-        int from = (flags & Frames.PADDED) != 0 ? 1 : 0;
-        boolean last = (flags & Frames.END_STREAM) != 0;
-        streams.data(stream, payload, from, payload.length - from - padding, payload.length, last);
-        if (payload.length > 0) {
-            // Streams have bounds of their own, so one that is read slowly does not hold up the others.
-            unreturned += payload.length;
-            if (unreturned > Http2Stream.WINDOW) {
-                connection.control(Frames.WINDOW_UPDATE, 0, unreturned);
-                unreturned = 0;
-            }
-        }
-    }
-
-    private int padding(byte[] payload) throws IOException {
-        if ((flags & Frames.PADDED) == 0) {
-            return 0;
-        }
-        if (payload.length == 0 || (payload[0] & 0xff) >= payload.length) {
-            throw new IOException("a frame with more padding than bytes");
-        }
-        return payload[0] & 0xff;
+        int from = has(Frames.PADDED) ? 1 : 0;
+        listener.data(stream, payload, from, contentLength(payload, from), has(Frames.END_STREAM));
     }
 
     private void headers(byte[] payload) throws IOException {
-        int padding = padding(payload);
-        int from = ((flags & Frames.PADDED) != 0 ? 1 : 0) + ((flags & Frames.PRIORITY) != 0 ? 5 : 0);
-        if (from + padding > payload.length) {
-            throw new IOException("a frame that is cut off");
+        int from = (has(Frames.PADDED) ? 1 : 0) + (has(Frames.PRIORITY) ? 5 : 0);
+        ByteArrayOutputStream block = new ByteArrayOutputStream(length);
+        block.write(payload, from, contentLength(payload, from));
+        if (has(Frames.PRIORITY)) {
+            requireOtherDependency(payload, from - 5);
         }
-        boolean last = (flags & Frames.END_STREAM) != 0;
-        int about = stream;
-        ByteArrayOutputStream block = new ByteArrayOutputStream(payload.length);
-        block.write(payload, from, payload.length - from - padding);
-        while ((flags & Frames.END_HEADERS) == 0) {
+        boolean endStream = has(Frames.END_STREAM);
+        int headersStream = stream;
+        int total = length;
+        while (!has(Frames.END_HEADERS)) {
             begin();
-            if (type != Frames.CONTINUATION || stream != about || length + block.size() > HEADERS_MAX) {
-                throw new IOException("headers that do not end");
-            }
-            block.write(in.readNBytes(length));
+            total += FRAME_HEADER + length;
+            require(type == Frames.CONTINUATION && stream == headersStream, "it interrupts a header block");
+            require(total <= HEADERS_MAX, "the header block is too large");
+            block.writeBytes(payload());
         }
-        streams.headers(about, HeaderBlock.read(block.toByteArray()), last);
+        listener.headers(headersStream, HeaderBlock.read(block.toByteArray()), endStream);
+    }
+
+    /** Bytes of a DATA or HEADERS frame between its leading fields and its padding. */
+    private int contentLength(byte[] payload, int from) throws IOException {
+        requireShape(stream != 0, length >= from);
+        int count = length - from - (has(Frames.PADDED) ? payload[0] & 0xff : 0);
+        require(count >= 0, "the padding is longer than the payload");
+        return count;
+    }
+
+    private boolean has(int flag) {
+        return (flags & flag) != 0;
+    }
+
+    private static int unsigned31(byte[] payload, int at) {
+        return Frames.number(payload, at) & Integer.MAX_VALUE;
+    }
+
+    private void requireOtherDependency(byte[] payload, int at) throws IOException {
+        require(unsigned31(payload, at) != stream, "the stream depends on itself");
+    }
+
+    private void requireShape(boolean validStream, boolean validLength) throws IOException {
+        require(validStream, "its type is not allowed on this stream");
+        require(validLength, "the length is wrong for its type");
+    }
+
+    private void require(boolean valid, String problem) throws IOException {
+        if (!valid) {
+            throw new IOException("the server sent an invalid HTTP/2 frame (type " + type + ", stream " + stream + ", "
+                    + length + " bytes): " + problem);
+        }
     }
 }

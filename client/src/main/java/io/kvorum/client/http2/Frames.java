@@ -4,6 +4,7 @@ package io.kvorum.client.http2;
 final class Frames {
     static final int DATA = 0;
     static final int HEADERS = 1;
+    static final int STREAM_PRIORITY = 2;
     static final int RESET = 3;
     static final int SETTINGS = 4;
     static final int PUSH_PROMISE = 5;
@@ -23,6 +24,7 @@ final class Frames {
     static final int MAX_CONCURRENT_STREAMS = 3;
     static final int INITIAL_WINDOW_SIZE = 4;
     static final int MAX_FRAME_SIZE = 5;
+    static final int ENABLE_CONNECT_PROTOCOL = 8;
 
     static final int REFUSED_STREAM = 7;
     static final int CANCEL = 8;

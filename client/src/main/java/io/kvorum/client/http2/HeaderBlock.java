@@ -78,8 +78,11 @@ final class HeaderBlock {
     }
 
     private static final class Reader {
+        private static final String TRUNCATED = "invalid HPACK block: a header is truncated";
+
         private final byte[] block;
         private int at;
+        private boolean anyHeader;
 
         Reader(byte[] block) {
             this.block = block;
@@ -87,20 +90,26 @@ final class HeaderBlock {
 
         void header(Map<String, String> headers) throws IOException {
             int first = block[at];
+            boolean sizeUpdate = (first & 0xe0) == 0x20;
+            anyHeader |= !sizeUpdate;
             if ((first & 0x80) != 0) {
                 int known = number(7);
                 if (known == 0 || known > LAST_KNOWN) {
-                    throw new IOException("a header that was never sent");
+                    throw new IOException("invalid HPACK block: an index is outside the static table");
                 }
                 if (known >= FIRST_STATUS && known < FIRST_STATUS + STATUSES.length) {
                     headers.put(":status", STATUSES[known - FIRST_STATUS]);
+                } else if (known == CONTENT_TYPE) {
+                    headers.put("content-type", "");
                 }
-            } else if ((first & 0xe0) == 0x20) {
-                number(5); // the size of a table that stays empty
+            } else if (sizeUpdate) {
+                if (number(5) != 0 || anyHeader) {
+                    throw new IOException("invalid HPACK block: a table size update is misplaced or larger than 0");
+                }
             } else {
                 int name = number((first & 0x40) != 0 ? 6 : 4);
                 if (name > LAST_KNOWN) {
-                    throw new IOException("a header whose name was never sent");
+                    throw new IOException("invalid HPACK block: a name index is outside the static table");
                 }
                 headers.put(name == 0 ? text() : known(name), text());
             }
@@ -117,7 +126,7 @@ final class HeaderBlock {
             boolean shortened = at < block.length && (block[at] & 0x80) != 0;
             int length = number(7);
             if (length > block.length - at) {
-                throw new IOException("a header that is cut off");
+                throw new IOException(TRUNCATED);
             }
             int from = at;
             at += length;
@@ -140,12 +149,12 @@ final class HeaderBlock {
                     return number;
                 }
             }
-            throw new IOException("a header with a number that is too large");
+            throw new IOException("invalid HPACK block: an integer is too large");
         }
 
         private int next() throws IOException {
             if (at == block.length) {
-                throw new IOException("a header that is cut off");
+                throw new IOException(TRUNCATED);
             }
             return block[at++];
         }

@@ -56,7 +56,7 @@ public final class Http2Connection implements AutoCloseable {
         };
         out.greet(settings, WINDOW_GAIN);
         reader = new FrameReader(
-                new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16)), streams, this);
+                new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16)), new Listener());
         reader.greeting();
         socket.setSoTimeout(0);
         thread = new Reading("etcd-client " + name);
@@ -143,29 +143,28 @@ public final class Http2Connection implements AutoCloseable {
         } while (at < block.length);
     }
 
-    /** Sends a part of a call, as fast as the server takes it. */
+    /** Sends data as fast as flow control allows. Returns early if the stream has ended. */
     void send(Http2Stream stream, byte[] data, boolean last, Deadline deadline) {
-        int at = 0;
-        do {
-            if (!streams.hasRoom(stream)) {
-                write(stream, data, at, 0, 0);
-            }
-            int count = streams.claim(stream, data.length - at, deadline);
-            if (count < 0) {
-                return; // the server has said all, and reads no more
-            }
-            boolean whole = at + count == data.length;
-            write(stream, data, at, count, whole && last ? Frames.END_STREAM : 0);
-            at += count;
-        } while (at < data.length);
+        int at = write(stream, data, 0, last);
+        while (at < data.length && streams.awaitWindow(stream, deadline)) {
+            at += write(stream, data, at, last);
+        }
     }
 
-    /** Writes a part of a request, and all that was written before. */
-    private void write(Http2Stream stream, byte[] data, int from, int count, int flags) {
+    /**
+     * Writes one DATA frame if the windows allow it, and flushes. The window is taken under the output lock, so that no SETTINGS
+     * acknowledgement comes between that and the frame.
+     *
+     * @return the bytes written
+     */
+    private int write(Http2Stream stream, byte[] data, int from, boolean last) {
+        int count = 0;
         try {
             out.begin();
             try {
+                count = streams.claim(stream, data.length - from);
                 if (count > 0) {
+                    int flags = last && from + count == data.length ? Frames.END_STREAM : 0;
                     out.frame(Frames.DATA, flags, stream.id, data, from, count);
                 }
                 out.flush();
@@ -175,6 +174,7 @@ public final class Http2Connection implements AutoCloseable {
         } catch (IOException lost) {
             lost(lost);
         }
+        return count;
     }
 
     private void lost(Exception reason) {
@@ -190,15 +190,56 @@ public final class Http2Connection implements AutoCloseable {
         }
     }
 
-    // What the reader tells
+    /** Runs on the reader thread. */
+    private final class Listener implements FrameListener {
+        /** Received bytes not yet returned to the connection's window. */
+        private int unreturned;
 
-    void settings(Map<Integer, Integer> values) throws IOException {
-        streams.settings(values);
-        out.control(Frames.SETTINGS, Frames.ACK, 0, new byte[0]);
-    }
+        @Override
+        public void data(int stream, byte[] payload, int from, int count, boolean endStream) throws IOException {
+            streams.data(stream, payload, from, count, payload.length, endStream);
+            // Each stream has its own window, so one that is read slowly does not block the others.
+            unreturned += payload.length;
+            if (unreturned > Http2Stream.WINDOW) {
+                control(Frames.WINDOW_UPDATE, 0, unreturned);
+                unreturned = 0;
+            }
+        }
 
-    void ping(byte[] payload) throws IOException {
-        out.control(Frames.PING, Frames.ACK, 0, payload);
+        @Override
+        public void headers(int stream, Map<String, String> headers, boolean endStream) {
+            streams.headers(stream, headers, endStream);
+        }
+
+        @Override
+        public void reset(int stream, int errorCode) {
+            streams.reset(stream, errorCode);
+        }
+
+        @Override
+        public void settings(Map<Integer, Integer> values) throws IOException {
+            out.acknowledgeSettings(new Runnable() {
+                @Override
+                public void run() {
+                    streams.settings(values);
+                }
+            });
+        }
+
+        @Override
+        public void ping(byte[] payload) throws IOException {
+            out.control(Frames.PING, Frames.ACK, 0, payload);
+        }
+
+        @Override
+        public void goAway(int lastStream, String debugData) {
+            leave(lastStream, debugData.isEmpty() ? "" : ": " + debugData);
+        }
+
+        @Override
+        public void windowUpdate(int stream, int increment) {
+            streams.window(stream, increment);
+        }
     }
 
     /** The server takes no more calls, and has not looked at those behind {@code last}. */
@@ -228,7 +269,7 @@ public final class Http2Connection implements AutoCloseable {
         boolean waiting = !streams.idle();
         boolean unanswered = pinged != 0 && heard - pinged < 0;
         if (waiting && unanswered && now - pinged > patience.toNanos() || out.stuckFor(patience.toNanos())) {
-            fail(name + " is silent, and does not answer to a ping", null);
+            fail(name + " did not respond to a keepalive ping", null);
         } else if (waiting && !silence.isZero() && !unanswered && now - heard > silence.toNanos()) {
             pinged = now;
             try {

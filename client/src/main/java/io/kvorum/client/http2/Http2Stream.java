@@ -3,6 +3,7 @@ package io.kvorum.client.http2;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
+import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.locks.Condition;
@@ -25,8 +26,14 @@ public final class Http2Stream implements AutoCloseable {
     private final Condition changed;
 
     // Guarded by the lock of the table
-    /** Bytes that may still be sent. */
-    long room;
+    /** The send window minus the connection's initial window, so that a change of that setting touches no stream. */
+    long windowChange;
+
+    /** Signalled when the sender may be able to continue. */
+    final Condition writable;
+
+    /** Whether the response was not gRPC; the server may still be sending it. */
+    boolean rejected;
     /** Whether the server can have heard a whole request. */
     boolean asked;
 
@@ -45,12 +52,12 @@ public final class Http2Stream implements AutoCloseable {
     private int filled;
     private int length = -1;
 
-    Http2Stream(int id, Http2Connection connection, StreamTable streams, long room) {
+    Http2Stream(int id, Http2Connection connection, StreamTable streams) {
         this.id = id;
         this.connection = connection;
         this.streams = streams;
         this.changed = streams.lock.newCondition();
-        this.room = room;
+        this.writable = streams.lock.newCondition();
     }
 
     /** Under the lock of the table. */
@@ -60,6 +67,12 @@ public final class Http2Stream implements AutoCloseable {
 
     /** Under the lock of the table: the other side has sent a part of a message. */
     boolean data(byte[] payload, int from, int count, int whole) {
+        if (first == null) {
+            reject(CallStatus.notGrpc(streams.name, Map.of()));
+        }
+        if (over()) {
+            return true;
+        }
         unread += whole;
         if (unread > WINDOW) {
             return false;
@@ -82,15 +95,35 @@ public final class Http2Stream implements AutoCloseable {
 
     /** Under the lock of the table. */
     void headers(Map<String, String> headers) {
-        first = first == null ? headers : first;
+        if (first == null) {
+            if (CallStatus.isInformational(headers)) {
+                return;
+            }
+            first = headers;
+            if (!CallStatus.isGrpc(headers)) {
+                reject(CallStatus.notGrpc(streams.name, headers));
+            }
+        }
         last = headers;
+    }
+
+    private void reject(EtcdException reason) {
+        if (!over()) {
+            rejected = true;
+            failure = reason;
+            signalEnd();
+        }
+    }
+
+    private void signalEnd() {
         changed.signalAll();
+        writable.signalAll();
     }
 
     /** Under the lock of the table: the other side has said all. */
     void end() {
         ended = true;
-        changed.signalAll();
+        signalEnd();
     }
 
     /** Under the lock of the table. */
@@ -98,7 +131,7 @@ public final class Http2Stream implements AutoCloseable {
         if (!over()) {
             failure =
                     new EtcdException(status, reason, untouched || !asked ? Retry.SAFE : Retry.UNKNOWN_OUTCOME, cause);
-            changed.signalAll();
+            signalEnd();
         }
     }
 
@@ -117,16 +150,14 @@ public final class Http2Stream implements AutoCloseable {
      */
     public byte @Nullable [] next(Deadline deadline, int largest) {
         while (filled < message.length) {
-            if (!take(deadline)) {
-                throwError();
-                if (filled > 0 || length >= 0) {
-                    throw new EtcdException(
-                            StatusCode.INTERNAL, "an answer that is cut off", Retry.UNKNOWN_OUTCOME, null);
-                }
+            int count = take(message, filled, message.length - filled, deadline);
+            if (count < 0) {
+                checkEnd(filled > 0 || length >= 0);
                 return null;
             }
+            filled += count;
             if (length < 0 && filled == PREFIX) {
-                length = length(largest);
+                length = length(message, largest);
                 message = new byte[Math.min(length, WINDOW)];
                 filled = 0;
             } else if (length >= 0 && filled == message.length && filled < length) {
@@ -141,11 +172,76 @@ public final class Http2Stream implements AutoCloseable {
         return whole;
     }
 
-    private int length(int largest) {
-        int announced = Frames.number(message, 1);
-        if (message[0] != 0) {
+    /**
+     * The next message as it arrives, for one that may be too large to hold twice. Read it to its end before any further message. The
+     * stream is unusable after a timeout.
+     *
+     * @return null if the server has ended the call without an error
+     */
+    public @Nullable Body nextBody(Deadline deadline, int largest) {
+        byte[] prefix = new byte[PREFIX];
+        for (int at = 0; at < PREFIX; ) {
+            int count = take(prefix, at, PREFIX - at, deadline);
+            if (count < 0) {
+                checkEnd(at > 0);
+                return null;
+            }
+            at += count;
+        }
+        return new Body(length(prefix, largest), deadline);
+    }
+
+    /** The bytes of one message. Reading throws {@link EtcdException} if the call fails. */
+    public final class Body extends InputStream {
+        private final Deadline deadline;
+        private int remaining;
+
+        private Body(int length, Deadline deadline) {
+            this.remaining = length;
+            this.deadline = deadline;
+        }
+
+        /** Announced bytes not read yet; they need not have arrived. */
+        public int remaining() {
+            return remaining;
+        }
+
+        @Override
+        public int read() {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] target, int from, int most) {
+            if (most == 0 || remaining == 0) {
+                return most == 0 ? 0 : -1;
+            }
+            int count = take(target, from, Math.min(most, remaining), deadline);
+            if (count < 0) {
+                checkEnd(true);
+            }
+            remaining -= count;
+            return count;
+        }
+    }
+
+    private void checkEnd(boolean withinMessage) {
+        throwError();
+        if (withinMessage) {
             throw new EtcdException(
-                    StatusCode.INTERNAL, "a compressed answer, which was not asked for", Retry.UNKNOWN_OUTCOME, null);
+                    StatusCode.INTERNAL, streams.name + " sent a truncated message", Retry.UNKNOWN_OUTCOME, null);
+        }
+    }
+
+    private int length(byte[] prefix, int largest) {
+        int announced = Frames.number(prefix, 1);
+        if (prefix[0] != 0) {
+            throw new EtcdException(
+                    StatusCode.INTERNAL,
+                    streams.name + " sent a compressed message, which this client does not support",
+                    Retry.UNKNOWN_OUTCOME,
+                    null);
         }
         if (announced < 0 || announced > largest) {
             String text = "grpc: received message larger than max (" + Integer.toUnsignedString(announced) + " vs. "
@@ -155,8 +251,9 @@ public final class Http2Stream implements AutoCloseable {
         return announced;
     }
 
-    /** Takes what is there and belongs to the present message; false at the end. */
-    private boolean take(Deadline deadline) {
+    /** Waits for data and copies up to {@code most} bytes; their number, or -1 at the end of the stream. */
+    private int take(byte[] target, int from, int most, Deadline deadline) {
+        int count;
         int opened = 0;
         streams.lock.lock();
         try {
@@ -164,12 +261,11 @@ public final class Http2Stream implements AutoCloseable {
                 deadline.await(changed);
             }
             if (start == end) {
-                return false;
+                return -1;
             }
-            int count = Math.min(end - start, message.length - filled);
-            System.arraycopy(received, start, message, filled, count);
+            count = Math.min(end - start, most);
+            System.arraycopy(received, start, target, from, count);
             start += count;
-            filled += count;
             taken += count;
             if (taken > WINDOW / 2 && !over()) {
                 opened = taken;
@@ -182,7 +278,7 @@ public final class Http2Stream implements AutoCloseable {
         if (opened > 0) {
             connection.control(Frames.WINDOW_UPDATE, id, opened);
         }
-        return true;
+        return count;
     }
 
     private void throwError() {
@@ -192,7 +288,7 @@ public final class Http2Stream implements AutoCloseable {
                 // Made anew, so that the trace shows who has called.
                 throw new EtcdException(failure.status(), failure.text(), failure.retry(), failure);
             }
-            CallStatus.check(first, last);
+            CallStatus.check(streams.name, last);
         } finally {
             streams.lock.unlock();
         }

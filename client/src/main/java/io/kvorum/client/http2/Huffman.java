@@ -45,7 +45,7 @@ final class Huffman {
             bits++;
             first <<= 1;
             if (bits > LONGEST) {
-                throw new IOException("a header with a word that no code has");
+                throw new IOException("invalid HPACK block: unknown Huffman code");
             }
             if (word - first < COUNTS[bits]) {
                 text[size++] = BYTES[before + word - first];
@@ -59,7 +59,7 @@ final class Huffman {
             }
         }
         if (bits > 7 || word != (1 << bits) - 1) {
-            throw new IOException("a header that ends within a word");
+            throw new IOException("invalid HPACK block: wrong Huffman padding");
         }
         return Arrays.copyOf(text, size);
     }

@@ -4,25 +4,43 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of a connection, and what the server lets them send. Any thread; only methods with a deadline wait. */
+/**
+ * The streams of a connection and their send windows. Thread-safe; only methods with a deadline block.
+ *
+ * <p>Handling a frame touches only the streams that it ends or may unblock, so its cost does not grow with the number of open calls.
+ */
 final class StreamTable {
-    /** Guards the streams, too. */
+    /** Also guards the streams. */
     final ReentrantLock lock = new ReentrantLock();
 
-    private final Condition roomMade = lock.newCondition();
-    private final String name;
-    private final Map<Integer, Http2Stream> streams = new HashMap<>();
-    private long room = Frames.USUAL_WINDOW;
-    private int streamRoom = Frames.USUAL_WINDOW;
-    private int largestFrame = Frames.USUAL_FRAME;
+    /** The server's name, for messages. */
+    final String name;
+
+    private final Condition placeFreed = lock.newCondition();
+    private final NavigableMap<Integer, Http2Stream> streams = new TreeMap<>();
+
+    /** Senders that wait for their own window, and those that wait in turn for the connection's. */
+    private final Set<Http2Stream> waitingForStream = new LinkedHashSet<>();
+
+    private final Set<Http2Stream> waitingForConnection = new LinkedHashSet<>();
+
+    private long connectionWindow = Frames.USUAL_WINDOW;
+    private int initialWindow = Frames.USUAL_WINDOW;
     private int streamsMax = Integer.MAX_VALUE;
     private int lastId = -1;
+
+    /** The lowest last stream id of any GOAWAY: all streams above it have failed. */
+    private int lastAccepted = Integer.MAX_VALUE;
+
     private boolean leaving;
 
     /** @param name of the server, for messages */
@@ -36,14 +54,16 @@ final class StreamTable {
         lock.lock();
         try {
             if (leaving) {
-                throw EtcdException.unreached(name + " takes no more calls on this connection", null);
+                throw EtcdException.unreached(name + " is closing the connection", null);
             }
             if (streams.size() >= streamsMax) {
                 return null;
             }
             lastId += 2;
-            leaving = lastId == Integer.MAX_VALUE;
-            Http2Stream stream = new Http2Stream(lastId, connection, this, streamRoom);
+            if (lastId == Integer.MAX_VALUE) {
+                stopAccepting();
+            }
+            Http2Stream stream = new Http2Stream(lastId, connection, this);
             streams.put(lastId, stream);
             return stream;
         } finally {
@@ -56,72 +76,98 @@ final class StreamTable {
         lock.lock();
         try {
             while (streams.size() >= streamsMax && !leaving) {
-                deadline.await(roomMade);
+                deadline.await(placeFreed);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    boolean hasRoom(Http2Stream stream) {
+    private long window(Http2Stream stream) {
+        return initialWindow + stream.windowChange;
+    }
+
+    /** Waits until the stream may send; false if it has ended. The caller must call {@link #claim} after true. */
+    boolean awaitWindow(Http2Stream stream, Deadline deadline) {
+        boolean ready = false;
         lock.lock();
         try {
-            return Math.min(room, stream.room) > 0;
+            while (!stream.over() && Math.min(connectionWindow, window(stream)) <= 0) {
+                wakeNextSender();
+                Set<Http2Stream> queue = window(stream) <= 0 ? waitingForStream : waitingForConnection;
+                queue.add(stream);
+                try {
+                    deadline.await(stream.writable);
+                } finally {
+                    queue.remove(stream);
+                }
+            }
+            ready = !stream.over();
+            return ready;
         } finally {
+            if (!ready) {
+                wakeNextSender();
+            }
             lock.unlock();
         }
     }
 
-    /** Waits until something may be sent; negative if nothing needs to be any more. */
-    int claim(Http2Stream stream, int wanted, Deadline deadline) {
+    /** Senders are woken one at a time; each passes the turn on while some of the connection's window is left. */
+    private void wakeNextSender() {
+        if (connectionWindow > 0 && !waitingForConnection.isEmpty()) {
+            waitingForConnection.iterator().next().writable.signalAll();
+        }
+    }
+
+    /** Takes window for at most one frame; 0 if there is none or the stream has ended. */
+    int claim(Http2Stream stream, int wanted) {
         lock.lock();
         try {
-            while (!stream.over() && Math.min(room, stream.room) <= 0) {
-                deadline.await(roomMade);
-            }
-            if (stream.over()) {
-                return -1;
-            }
-            int count = (int) Math.min(Math.min(wanted, largestFrame), Math.min(room, stream.room));
-            room -= count;
-            stream.room -= count;
+            long allowed = stream.over() ? 0 : Math.max(0, Math.min(connectionWindow, window(stream)));
+            int count = (int) Math.min(Math.min(wanted, Frames.USUAL_FRAME), allowed);
+            connectionWindow -= count;
+            stream.windowChange -= count;
             stream.asked |= count == wanted;
+            wakeNextSender();
             return count;
         } finally {
             lock.unlock();
         }
     }
 
-    void settings(Map<Integer, Integer> values) throws IOException {
+    void settings(Map<Integer, Integer> values) {
         lock.lock();
         try {
-            streamsMax = values.getOrDefault(Frames.MAX_CONCURRENT_STREAMS, streamsMax);
-            streamsMax = streamsMax < 0 ? Integer.MAX_VALUE : streamsMax;
-            largestFrame = Math.min(Frames.USUAL_FRAME, values.getOrDefault(Frames.MAX_FRAME_SIZE, Frames.USUAL_FRAME));
-            int present = values.getOrDefault(Frames.INITIAL_WINDOW_SIZE, streamRoom);
-            if (present < 0) {
-                throw new IOException("a window that is too large");
+            int limit = values.getOrDefault(Frames.MAX_CONCURRENT_STREAMS, streamsMax);
+            limit = limit < 0 ? Integer.MAX_VALUE : limit;
+            if (limit > streamsMax) {
+                placeFreed.signalAll();
             }
-            for (Http2Stream stream : streams.values()) {
-                stream.room += present - streamRoom;
+            streamsMax = limit;
+            int window = values.getOrDefault(Frames.INITIAL_WINDOW_SIZE, initialWindow);
+            if (window > initialWindow) {
+                for (Http2Stream stream : waitingForStream) {
+                    stream.writable.signalAll();
+                }
+                waitingForStream.clear();
             }
-            streamRoom = present;
-            roomMade.signalAll();
+            initialWindow = window;
         } finally {
             lock.unlock();
         }
     }
 
-    void window(int id, int more) {
+    void window(int id, int increment) {
         lock.lock();
         try {
             Http2Stream stream = streams.get(id);
             if (id == 0) {
-                room += more;
+                connectionWindow += increment;
+                wakeNextSender();
             } else if (stream != null) {
-                stream.room += more;
+                stream.windowChange += increment;
+                stream.writable.signalAll();
             }
-            roomMade.signalAll();
         } finally {
             lock.unlock();
         }
@@ -135,7 +181,6 @@ final class StreamTable {
                 stream.headers(headers);
                 if (last) {
                     stream.end();
-                    roomMade.signalAll();
                 }
             }
         } finally {
@@ -149,7 +194,7 @@ final class StreamTable {
             Http2Stream stream = streams.get(id);
             if (stream != null) {
                 if (!stream.data(payload, from, count, whole)) {
-                    throw new IOException("the server sends more than it may");
+                    throw new IOException("the server exceeded the flow-control window");
                 }
                 if (last) {
                     stream.end();
@@ -167,8 +212,10 @@ final class StreamTable {
             if (stream != null) {
                 boolean refused = reason == Frames.REFUSED_STREAM;
                 stream.fail(
-                        StatusCode.UNAVAILABLE, name + " has ended the call, HTTP/2 reason " + reason, refused, null);
-                roomMade.signalAll();
+                        StatusCode.UNAVAILABLE,
+                        name + " reset the stream with HTTP/2 error code " + reason,
+                        refused,
+                        null);
             }
         } finally {
             lock.unlock();
@@ -183,13 +230,14 @@ final class StreamTable {
     boolean leave(int last, String reason) {
         lock.lock();
         try {
-            leaving = true;
-            for (Http2Stream stream : streams.values()) {
-                if (stream.id > last) {
-                    stream.fail(StatusCode.UNAVAILABLE, name + " takes no more calls" + reason, true, null);
+            stopAccepting();
+            if (last < lastAccepted) {
+                for (Http2Stream stream :
+                        streams.subMap(last, false, lastAccepted, true).values()) {
+                    stream.fail(StatusCode.UNAVAILABLE, name + " is closing the connection" + reason, true, null);
                 }
+                lastAccepted = last;
             }
-            roomMade.signalAll();
             return streams.isEmpty();
         } finally {
             lock.unlock();
@@ -204,9 +252,9 @@ final class StreamTable {
     boolean remove(Http2Stream stream) {
         lock.lock();
         try {
-            boolean unknown = streams.remove(stream.id) != null && !stream.over();
+            boolean unknown = streams.remove(stream.id) != null && (!stream.over() || stream.rejected);
             stream.fail(StatusCode.CANCELED, ErrorCode.CONTEXT_CANCELED.text(), false, null);
-            roomMade.signalAll();
+            placeFreed.signal();
             return unknown;
         } finally {
             lock.unlock();
@@ -237,14 +285,18 @@ final class StreamTable {
     void failAll(String reason, @Nullable Throwable cause) {
         lock.lock();
         try {
-            leaving = true;
+            stopAccepting();
             for (Http2Stream stream : streams.values()) {
                 stream.fail(StatusCode.UNAVAILABLE, reason, false, cause);
             }
-            roomMade.signalAll();
         } finally {
             lock.unlock();
         }
+    }
+
+    private void stopAccepting() {
+        leaving = true;
+        placeFreed.signalAll();
     }
 
     /** Whether calls may begin. */

@@ -251,6 +251,19 @@ public final class FakeMember implements AutoCloseable {
             connection.frame(Frames.HEADERS, Frames.END_HEADERS | Frames.END_STREAM, stream, block);
         }
 
+        /** Responds with an HTML page, as a proxy does whose backend is down. */
+        public void page(int status) throws IOException {
+            byte[] headers = block(false, ":status", "" + status, "content-type", "text/html");
+            connection.frame(Frames.HEADERS, Frames.END_HEADERS, stream, headers);
+            byte[] body = "<html><body>No backend</body></html>".getBytes(StandardCharsets.US_ASCII);
+            connection.frame(Frames.DATA, Frames.END_STREAM, stream, body);
+        }
+
+        /** Ends the stream without a gRPC status, as a proxy does at its idle timeout. */
+        public void endWithoutTrailers() throws IOException {
+            connection.frame(Frames.DATA, Frames.END_STREAM, stream, new byte[0]);
+        }
+
         /** As a member does that has not looked at the call. */
         public void refuse() throws IOException {
             connection.frame(Frames.RESET, 0, stream, Frames.bytes(Frames.REFUSED_STREAM));

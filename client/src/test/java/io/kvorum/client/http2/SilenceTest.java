@@ -39,7 +39,7 @@ class SilenceTest {
 
                 EtcdException lost =
                         catchThrowableOfType(EtcdException.class, () -> stream.next(Deadline.NEVER, Integer.MAX_VALUE));
-                assertThat(lost.text()).contains("does not answer to a ping");
+                assertThat(lost.text()).contains("did not respond to a keepalive ping");
                 assertThat(lost.retry()).isEqualTo(Retry.UNKNOWN_OUTCOME);
             }
         }

@@ -1,0 +1,190 @@
+package io.kvorum.client.http2;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the client sends when a server changes its windows and limits. The test plays the server frame by frame. */
+@Timeout(60)
+class FlowControlTest {
+    private record Frame(int type, int flags, int stream, int length) {}
+
+    private final List<Thread> senders = new ArrayList<>();
+    private Socket server;
+    private DataInputStream in;
+    private Http2Connection connection;
+
+    /** Streams start with a window of 0. */
+    @BeforeEach
+    void connect() throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.getLocalPort());
+            client.setTcpNoDelay(true);
+            server = listener.accept();
+            server.setTcpNoDelay(true);
+            server.setSoTimeout(50_000);
+            setting(Frames.INITIAL_WINDOW_SIZE, 0);
+            connection = new Http2Connection(client, client, "server", "localhost", false);
+        }
+        in = new DataInputStream(server.getInputStream());
+        in.skipNBytes(24);
+        readUntilAcknowledged(Frames.SETTINGS);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        connection.close();
+        server.close();
+        for (Thread sender : senders) {
+            sender.join();
+        }
+    }
+
+    /** A server may apply its new settings only when it reads their acknowledgement (RFC 9113, 6.5.3). */
+    @Test
+    void aLargerWindowIsUsedOnlyAfterItsAcknowledgement() throws IOException {
+        for (int i = 0; i < 4; i++) {
+            startSender(10_000);
+        }
+        for (int window = 1; window <= 1_000; window++) {
+            setting(Frames.INITIAL_WINDOW_SIZE, window);
+            assertThat(readUntilAcknowledged(Frames.SETTINGS))
+                    .as("DATA before the acknowledgement of window %d", window)
+                    .isZero();
+            readData(4);
+        }
+    }
+
+    @Test
+    void aSmallerWindowIsRespectedAfterItsAcknowledgement() throws IOException {
+        send(Frames.WINDOW_UPDATE, 0, Frames.bytes(1 << 30));
+        for (int i = 0; i < 4; i++) {
+            startSender(8 << 20);
+        }
+        for (int round = 1; round <= 100; round++) {
+            setting(Frames.INITIAL_WINDOW_SIZE, round << 16);
+            readData(1);
+            setting(Frames.INITIAL_WINDOW_SIZE, 0);
+            readUntilAcknowledged(Frames.SETTINGS);
+            assertThat(ping()).as("DATA after the acknowledgement of window 0").isZero();
+        }
+    }
+
+    @Test
+    void allSendersFinishThroughTheSharedWindow() throws IOException {
+        setting(Frames.INITIAL_WINDOW_SIZE, 1 << 20);
+        for (int i = 0; i < 16; i++) {
+            startSender(40_000);
+        }
+        for (int finished = 0; finished < 16; ) {
+            Frame frame = read();
+            if (frame.type() == Frames.DATA) {
+                finished += frame.flags() & Frames.END_STREAM;
+                send(Frames.WINDOW_UPDATE, 0, Frames.bytes(frame.length()));
+            }
+        }
+    }
+
+    /** Otherwise each frame costs as much as there are blocked calls. */
+    @Test
+    void framesDoNotWakeSendersThatTheyDoNotUnblock() throws IOException {
+        Thread blocked = startSender(1);
+        Http2Stream other = connection.open("a/B", Map.of(), Deadline.NEVER);
+        for (int i = 0; i < 300; i++) {
+            send(Frames.WINDOW_UPDATE, 0, Frames.bytes(1));
+            send(Frames.WINDOW_UPDATE, other.id, Frames.bytes(1));
+            setting(Frames.INITIAL_WINDOW_SIZE, 0);
+            ping();
+        }
+        assertThat(ManagementFactory.getThreadMXBean()
+                        .getThreadInfo(blocked.getId())
+                        .getWaitedCount())
+                .isLessThan(20);
+    }
+
+    @Test
+    void callsTakeTurnsAtTheStreamLimit() throws IOException {
+        setting(Frames.INITIAL_WINDOW_SIZE, 100);
+        setting(Frames.MAX_CONCURRENT_STREAMS, 1);
+        ping();
+        for (int i = 0; i < 8; i++) {
+            start(() -> {
+                try (Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER)) {
+                    stream.send(new byte[0], true, Deadline.NEVER);
+                }
+            });
+        }
+        assertThat(readData(8 * 5)).isEqualTo(8 * 5);
+    }
+
+    private Thread startSender(int bytes) {
+        Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER);
+        return start(() -> stream.send(new byte[bytes], true, Deadline.NEVER));
+    }
+
+    private Thread start(Runnable task) {
+        Thread sender = new Thread(task, "sender");
+        senders.add(sender);
+        sender.start();
+        return sender;
+    }
+
+    private void setting(int name, int value) throws IOException {
+        send(
+                Frames.SETTINGS,
+                0,
+                ByteBuffer.allocate(6).putShort((short) name).putInt(value).array());
+    }
+
+    /** Returns the DATA bytes that arrive before the acknowledgement. */
+    private int ping() throws IOException {
+        send(Frames.PING, 0, new byte[8]);
+        return readUntilAcknowledged(Frames.PING);
+    }
+
+    private void send(int type, int stream, byte[] payload) throws IOException {
+        ByteBuffer frame = ByteBuffer.allocate(9 + payload.length)
+                .putInt(payload.length << 8 | type)
+                .put((byte) 0)
+                .putInt(stream)
+                .put(payload);
+        server.getOutputStream().write(frame.array());
+    }
+
+    private int readUntilAcknowledged(int type) throws IOException {
+        int data = 0;
+        for (Frame frame = read(); frame.type() != type || frame.flags() != Frames.ACK; frame = read()) {
+            data += frame.type() == Frames.DATA ? frame.length() : 0;
+        }
+        return data;
+    }
+
+    private int readData(int atLeast) throws IOException {
+        int data = 0;
+        while (data < atLeast) {
+            Frame frame = read();
+            data += frame.type() == Frames.DATA ? frame.length() : 0;
+        }
+        return data;
+    }
+
+    private Frame read() throws IOException {
+        int lengthAndType = in.readInt();
+        Frame frame = new Frame(lengthAndType & 0xff, in.readUnsignedByte(), in.readInt(), lengthAndType >>> 8);
+        in.skipNBytes(frame.length());
+        return frame;
+    }
+}

@@ -1,6 +1,8 @@
 package io.kvorum.ctl.check;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.PutResponse;
@@ -30,7 +32,7 @@ final class Mirror {
     private static final long REPORT_INTERVAL = 30_000_000_000L;
 
     private final Server from;
-    private final Server to;
+    private Server to;
     private final Invocation invocation;
     private final ByteString prefix;
     private final ByteString newPrefix;
@@ -55,15 +57,26 @@ final class Mirror {
         Thread reporting = new Thread(this::report, "report");
         reporting.setDaemon(true);
         reporting.start();
-        long copied = revision > 0 ? revision : copy();
-        ByteString first = prefix.isEmpty() ? Ranges.NO_END : prefix;
-        KeyChanges.inAnswers(from, first, Ranges.prefixEnd(prefix), copied + 1, this::follow);
+        try {
+            long copied = revision > 0 ? revision : copy();
+            ByteString first = prefix.isEmpty() ? Ranges.NO_END : prefix;
+            KeyChanges.inAnswers(from, first, Ranges.prefixEnd(prefix), copied + 1, this::follow);
+        } finally {
+            reporting.interrupt();
+        }
+    }
+
+    /** An endpoint that never responded is reported at once; after that, the mirror waits through outages. */
+    private void write(String method, MessageLite request, Parser<? extends MessageLite> responses) {
+        to.call(method, request, responses, Server.UNLIMITED);
+        to = to.persistent();
     }
 
     private void report() {
+        Pause.of(REPORT_INTERVAL);
         while (!Thread.currentThread().isInterrupted()) {
-            Pause.of(REPORT_INTERVAL);
             invocation.out().line(total.toString()).flush();
+            Pause.of(REPORT_INTERVAL);
         }
     }
 
@@ -74,20 +87,21 @@ final class Mirror {
         long all = 0;
         try (Progress progress = new Progress(invocation)) {
             while (true) {
-                RangeResponse page = from.call(
-                        "etcdserverpb.KV/Range",
-                        RangeRequest.newBuilder()
-                                .setKey(next)
-                                .setRangeEnd(Ranges.prefixEnd(prefix))
-                                .setLimit(PAGE)
-                                .setRevision(at)
-                                .build(),
-                        RangeResponse.parser(),
-                        Server.UNLIMITED);
+                RangeResponse page = (at == 0 ? from : from.persistent())
+                        .call(
+                                "etcdserverpb.KV/Range",
+                                RangeRequest.newBuilder()
+                                        .setKey(next)
+                                        .setRangeEnd(Ranges.prefixEnd(prefix))
+                                        .setLimit(PAGE)
+                                        .setRevision(at)
+                                        .build(),
+                                RangeResponse.parser(),
+                                Server.UNLIMITED);
                 at = at == 0 ? page.getHeader().getRevision() : at;
                 all = all == 0 ? page.getCount() : all;
                 for (KeyValue row : page.getKvsList()) {
-                    to.call("etcdserverpb.KV/Put", put(row), PutResponse.parser(), Server.UNLIMITED);
+                    write("etcdserverpb.KV/Put", put(row), PutResponse.parser());
                     progress.count(total.incrementAndGet(), all, "keys copied");
                 }
                 if (!page.getMore()) {
@@ -137,11 +151,10 @@ final class Mirror {
 
     private void send(List<RequestOp> changes) {
         if (!changes.isEmpty()) {
-            to.call(
+            write(
                     "etcdserverpb.KV/Txn",
                     TxnRequest.newBuilder().addAllSuccess(changes).build(),
-                    TxnResponse.parser(),
-                    Server.UNLIMITED);
+                    TxnResponse.parser());
             changes.clear();
         }
     }

@@ -3,7 +3,7 @@ package io.kvorum.ctl.key;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest.SortOrder;
 import io.kvorum.api.etcdserverpb.RangeRequest.SortTarget;
-import io.kvorum.api.etcdserverpb.RangeResponse;
+import io.kvorum.api.etcdserverpb.RangeStreamResponse;
 import io.kvorum.ctl.cli.Action;
 import io.kvorum.ctl.cli.Command;
 import io.kvorum.ctl.cli.CommandLine;
@@ -11,6 +11,8 @@ import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Flag;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.output.RangeView;
+import io.kvorum.ctl.server.Answers;
+import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Consistency;
 import io.kvorum.ctl.session.KeyRange;
 import io.kvorum.ctl.session.Session;
@@ -47,17 +49,31 @@ public final class Get implements Action {
     @Override
     public void run(CommandLine line, Invocation invocation) {
         RangeRequest request = request(line);
-        try (Session session = Session.open(line, invocation)) {
-            RangeResponse answer = line.isOn("stream")
-                    ? RangeStream.read(session, request)
-                    : session.ask("etcdserverpb.KV/Range", request, RangeResponse.parser());
+        try (Session session = Session.open(line, invocation);
+                RangeBuffer response = new RangeBuffer()) {
+            if (line.isOn("stream")) {
+                readStream(session, request, response);
+            } else {
+                session.server().read("etcdserverpb.KV/Range", request, response, session.limit());
+            }
             if (line.isOn("count-only") && !session.printer().is("fields")) {
                 throw Failure.badArguments("--count-only is only for `--write-out=fields`");
             }
             if (line.isOn("print-value-only") && !session.printer().is("simple")) {
                 throw Failure.badArguments("print-value-only is only for `--write-out=simple`");
             }
-            session.print(new RangeView(answer, line.isOn("print-value-only")));
+            session.print(new RangeView(response.summary(), response, line.isOn("print-value-only")));
+        } catch (ServerFailure refused) {
+            throw Session.failure(Failure.ERROR, refused);
+        }
+    }
+
+    private static void readStream(Session session, RangeRequest request, RangeBuffer response) {
+        try (Answers<RangeStreamResponse> chunks = session.server().stream(
+                "etcdserverpb.KV/RangeStream", request, RangeStreamResponse.parser(), session.limit())) {
+            for (RangeStreamResponse chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+                response.append(chunk.getRangeResponse());
+            }
         }
     }
 

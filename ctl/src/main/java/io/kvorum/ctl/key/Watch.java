@@ -49,8 +49,8 @@ public final class Watch implements Action {
             return;
         }
         WatchedRange range = WatchedRange.of(line, invocation.variable(KEY), invocation.variable(RANGE_END));
-        try (Session session = Session.open(line, invocation, KEY, RANGE_END)) {
-            WatchStream stream = new WatchStream(session, invocation);
+        try (Session session = Session.open(line, invocation, KEY, RANGE_END);
+                WatchStream stream = new WatchStream(session, invocation)) {
             stream.add(range);
             stream.follow();
         }
@@ -58,8 +58,8 @@ public final class Watch implements Action {
 
     /** T152. */
     private static void interact(CommandLine line, Invocation invocation) {
-        try (Session session = Session.open(line, invocation, KEY, RANGE_END)) {
-            WatchStream stream = new WatchStream(session, invocation);
+        try (Session session = Session.open(line, invocation, KEY, RANGE_END);
+                WatchStream stream = new WatchStream(session, invocation)) {
             Thread printing = new Thread(() -> stream.followForEver(), "watches");
             printing.setDaemon(true);
             printing.start();

@@ -1,15 +1,13 @@
 package io.kvorum.ctl.key;
 
-import io.kvorum.api.etcdserverpb.WatchProgressRequest;
-import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
+import io.kvorum.client.WatchGroup;
+import io.kvorum.client.error.EtcdException;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.output.WatchView;
-import io.kvorum.ctl.server.Dialogue;
 import io.kvorum.ctl.server.ServerFailure;
-import io.kvorum.ctl.session.Pause;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.session.StartedProgram;
 import io.kvorum.ctl.text.Quoted;
@@ -17,79 +15,60 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Watches on one stream, and what they print. When the server goes away, they go on at another one, or at the same when it is back, from
- * the revision after the last that they have shown (T145).
- */
-final class WatchStream {
-    private static final long PAUSE = 250_000_000;
-
-    /** The id in an answer that is about all watches. */
-    private static final long ALL = -1;
-
+/** Prints the responses of the watches of one command. The client's {@link WatchGroup} resumes them after an outage (T145). */
+final class WatchStream implements AutoCloseable {
     private final Session session;
     private final Invocation invocation;
-    private final Map<Long, Open> watches = new TreeMap<>();
-    private @Nullable Dialogue<WatchResponse> conversation;
-    private long lastId;
+    private final WatchGroup group;
+    private final Map<Long, WatchedRange> watches = new TreeMap<>();
+    private volatile boolean closed;
 
     WatchStream(Session session, Invocation invocation) {
         this.session = session;
         this.invocation = invocation;
+        this.group = session.server().client().watchGroup();
     }
 
-    /** Begins to watch. */
     synchronized void add(WatchedRange range) {
-        Open watch = new Open(++lastId, range);
-        watches.put(watch.id, watch);
+        watches.put(group.add(range.request()), range);
         notifyAll();
-        if (conversation != null) {
-            conversation.send(watch.create());
-        }
     }
 
-    /** Asks up to which revision all was shown. */
-    synchronized void requestProgress() {
-        if (conversation != null) {
-            conversation.send(WatchRequest.newBuilder()
-                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                    .build());
-        }
+    void requestProgress() {
+        group.requestProgress();
     }
 
     /**
-     * Prints what comes, and ends only by a failure.
+     * Prints responses until the stream is closed.
      *
-     * @throws Failure when the server cancels the watch, or a program fails
+     * @throws Failure if the server cancels a watch, or a program fails
      */
     void follow() {
-        while (true) {
-            try {
-                WatchResponse answer = open().next();
-                if (answer == null) {
-                    reopenLater();
-                } else if (!answer.getCreated() || answer.getCanceled()) {
+        try {
+            while (true) {
+                WatchResponse answer = group.next();
+                if (!answer.getCreated() || answer.getCanceled()) {
                     show(answer);
                 }
-            } catch (ServerFailure failure) {
-                if (!failure.isUnreached()) {
-                    if (!invocation.isExact()) {
-                        throw new Failure(Failure.INTERRUPTED, failure.message());
-                    }
-                    invocation.error().line("watch was canceled (" + failure.raw() + ")");
-                    throw cancelled();
-                }
-                reopenLater();
             }
+        } catch (EtcdException ended) {
+            if (closed) {
+                return;
+            }
+            ServerFailure failure = session.server().failure(ended);
+            if (!invocation.isExact()) {
+                throw new Failure(Failure.INTERRUPTED, failure.message());
+            }
+            invocation.error().line("watch was canceled (" + failure.raw() + ")");
+            throw cancelled();
         }
     }
 
-    /** The same beside a thread that adds watches: a failure ends the program there and then. */
+    /** Like {@link #follow}, beside a thread that adds watches: a failure exits the program immediately. */
     void followForEver() {
         synchronized (this) {
-            while (watches.isEmpty()) {
+            while (watches.isEmpty() && !closed) {
                 try {
                     wait();
                 } catch (InterruptedException ended) {
@@ -104,27 +83,14 @@ final class WatchStream {
         }
     }
 
-    private synchronized Dialogue<WatchResponse> open() {
-        Dialogue<WatchResponse> open = conversation;
-        if (open == null) {
-            open = session.server().open("etcdserverpb.Watch/Watch", WatchResponse.parser());
-            conversation = open;
-            for (Open watch : watches.values()) {
-                open.send(watch.create());
-            }
-        }
-        return open;
-    }
-
-    private void reopenLater() {
+    /** In the shell the connection outlives the command, so its watches must be canceled. */
+    @Override
+    public void close() {
+        closed = true;
+        group.close();
         synchronized (this) {
-            Dialogue<WatchResponse> broken = conversation;
-            conversation = null;
-            if (broken != null) {
-                broken.close();
-            }
+            notifyAll();
         }
-        Pause.of(PAUSE);
     }
 
     private void show(WatchResponse answer) {
@@ -134,8 +100,7 @@ final class WatchStream {
             invocation.out().flush();
             throw cancelled();
         }
-        List<WatchedRange> concerned = concerned(answer);
-        for (WatchedRange watch : concerned) {
+        for (WatchedRange watch : concerned(answer)) {
             if (answer.getEventsCount() == 0) {
                 invocation.out().line("progress notify: " + answer.getHeader().getRevision());
             }
@@ -150,14 +115,8 @@ final class WatchStream {
     }
 
     private synchronized List<WatchedRange> concerned(WatchResponse answer) {
-        List<WatchedRange> concerned = new ArrayList<>();
-        for (Open watch : watches.values()) {
-            if (answer.getWatchId() == ALL || answer.getWatchId() == watch.id) {
-                concerned.add(watch.range);
-                watch.next = answer.getHeader().getRevision() + 1;
-            }
-        }
-        return concerned;
+        WatchedRange watch = watches.get(answer.getWatchId());
+        return watch == null ? List.copyOf(watches.values()) : List.of(watch);
     }
 
     private static String reason(WatchResponse answer) {
@@ -187,25 +146,6 @@ final class WatchStream {
             }
             invocation.error().line("command [" + String.join(" ", quoted) + "] error (" + problem + ")");
             throw new Failure(Failure.ERROR, "");
-        }
-    }
-
-    /** A watch, and the revision from which it goes on. */
-    private static final class Open {
-        private final long id;
-        private final WatchedRange range;
-        private long next;
-
-        Open(long id, WatchedRange range) {
-            this.id = id;
-            this.range = range;
-            this.next = range.request().getStartRevision();
-        }
-
-        WatchRequest create() {
-            return WatchRequest.newBuilder()
-                    .setCreateRequest(range.request().toBuilder().setWatchId(id).setStartRevision(next))
-                    .build();
         }
     }
 }

@@ -6,9 +6,6 @@ import io.kvorum.api.etcdserverpb.Compare.CompareResult;
 import io.kvorum.api.etcdserverpb.Compare.CompareTarget;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.DeleteRangeResponse;
-import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
-import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
-import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest.SortOrder;
@@ -19,6 +16,8 @@ import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.client.KeptLease;
+import io.kvorum.client.error.EtcdException;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.output.RangeView;
@@ -28,56 +27,60 @@ import io.kvorum.ctl.session.KeyChanges;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.text.Ranges;
 import io.kvorum.ctl.text.Text;
-import java.util.concurrent.CountDownLatch;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
 
 /**
  * One of those that want a lock or an office: a key below its name that lives as long as its owner. The oldest one has it
  * (T181–T189).
  */
-final class Contender {
+final class Contender implements AutoCloseable {
     private final Server server;
+
+    /** The same connection, waiting through outages. */
+    private final Server persistent;
+
     private final ByteString prefix;
     private final ByteString key;
-    private final long lease;
-    private final CountDownLatch expired = new CountDownLatch(1);
+    private final KeptLease lease;
+    private final Duration timeToLive;
     private long created;
 
-    private Contender(Server server, String name, long lease) {
+    private Contender(Server server, String name, KeptLease lease, Duration timeToLive) {
         this.server = server;
+        this.persistent = server.persistent();
         this.lease = lease;
+        this.timeToLive = timeToLive;
         this.prefix = Text.message(name + "/");
-        this.key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
+        this.key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease.id())));
     }
 
-    /** Enters with a lease of so many seconds, which is renewed until the process ends (T187). */
+    /** Joins the queue with a lease of this TTL, which is renewed until {@link #close}. */
     static Contender enter(Server server, String name, long seconds, ByteString value) {
-        LeaseGrantResponse lease = server.call(
-                "etcdserverpb.Lease/LeaseGrant",
-                LeaseGrantRequest.newBuilder().setTTL(seconds).build(),
-                LeaseGrantResponse.parser(),
-                Server.UNLIMITED);
-        Contender self = new Contender(server, name, lease.getID());
-        Thread renewing = new Thread(self::renew, "lease");
-        renewing.setDaemon(true);
-        renewing.start();
-        self.put(value);
+        Duration timeToLive = Duration.ofSeconds(seconds);
+        Contender self;
+        try {
+            self = new Contender(server, name, server.client().keep(timeToLive), timeToLive);
+        } catch (EtcdException failure) {
+            throw server.failure(failure);
+        }
+        try {
+            self.put(value);
+        } catch (ServerFailure failure) {
+            self.close();
+            throw failure;
+        }
         return self;
     }
 
-    private void renew() {
-        try (LeaseRenewal renewal = new LeaseRenewal(server, lease)) {
-            LeaseKeepAliveResponse answer = renewal.renew();
-            while (answer.getTTL() > 0) {
-                answer = renewal.renewAfter(answer);
-            }
-        } catch (ServerFailure unreached) {
-            // The lease ends without its renewal.
-        }
-        expired.countDown();
+    /** Stops renewing the lease, which then expires by itself (T187). */
+    @Override
+    public void close() {
+        lease.close();
     }
 
     private void put(ByteString value) {
-        TxnResponse answer = server.call(
+        TxnResponse answer = persistent.call(
                 "etcdserverpb.KV/Txn",
                 TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder()
@@ -89,7 +92,7 @@ final class Contender {
                                 .setRequestPut(PutRequest.newBuilder()
                                         .setKey(key)
                                         .setValue(value)
-                                        .setLease(lease)))
+                                        .setLease(lease.id())))
                         .build(),
                 TxnResponse.parser(),
                 Server.UNLIMITED);
@@ -103,7 +106,7 @@ final class Contender {
     /** Waits until all that came before are gone. The header of the answer that says so. */
     ResponseHeader awaitTurn() {
         while (true) {
-            RangeResponse before = server.call(
+            RangeResponse before = persistent.call(
                     "etcdserverpb.KV/Range",
                     youngest().setMaxCreateRevision(created - 1).build(),
                     RangeResponse.parser(),
@@ -127,20 +130,29 @@ final class Contender {
 
     /** The own key as it is now. */
     RangeResponse own() {
-        return server.call(
+        return persistent.call(
                 "etcdserverpb.KV/Range",
                 RangeRequest.newBuilder().setKey(key).build(),
                 RangeResponse.parser(),
                 Server.UNLIMITED);
     }
 
-    /** Wants it no more, or gives it back. */
+    /** Leaves the queue or gives up the lock, for a command that is being interrupted. */
     void leave() {
-        server.call(
+        delete(server, Server.UNLIMITED);
+    }
+
+    /** Gives up the lock, waiting for an unreachable server until the lease would have released it anyway. */
+    void release() {
+        delete(persistent, timeToLive.toNanos());
+    }
+
+    private void delete(Server from, long limit) {
+        from.call(
                 "etcdserverpb.KV/DeleteRange",
                 DeleteRangeRequest.newBuilder().setKey(key).build(),
                 DeleteRangeResponse.parser(),
-                Server.UNLIMITED);
+                limit);
     }
 
     /** What Ctrl-C does to one that still waits; the exit status. */
@@ -160,7 +172,9 @@ final class Contender {
         session.print(new RangeView(own, false));
         invocation.out().flush();
         try {
-            expired.await();
+            lease.lost().get();
+        } catch (ExecutionException rejected) {
+            // A lease that cannot be renewed is lost, too.
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -21,6 +21,7 @@ import io.kvorum.ctl.session.KeyChanges;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.text.Ranges;
 import io.kvorum.ctl.text.Text;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Takes part in an election, or looks on (T188–T192). */
 public final class Elect implements Action {
@@ -57,10 +58,14 @@ public final class Elect implements Action {
     }
 
     private static void stand(String name, ByteString proposal, Session session, Invocation invocation) {
-        Contender self = Contender.enter(session.server(), name, SECONDS, proposal);
-        invocation.process().onInterrupt(() -> Contender.giveUp(self, invocation));
-        self.awaitTurn();
-        self.hold(self.own(), session, invocation);
+        try (Contender self = Contender.enter(session.server(), name, SECONDS, proposal)) {
+            invocation.process().onInterrupt(() -> Contender.giveUp(self, invocation));
+            self.awaitTurn();
+            RangeResponse own = self.own();
+            if (own.getKvsCount() > 0) {
+                self.hold(own, session, invocation);
+            }
+        }
         throw new Failure(Failure.ERROR, "elect: session expired");
     }
 
@@ -69,36 +74,46 @@ public final class Elect implements Action {
         invocation.process().onInterrupt(() -> 0);
         ByteString prefix = Text.message(name + "/");
         ByteString end = Ranges.prefixEnd(prefix);
+        Server server = session.server();
+        AtomicReference<KeyValue> shown = new AtomicReference<>(KeyValue.getDefaultInstance());
         while (true) {
-            RangeResponse first = session.server()
-                    .call(
-                            "etcdserverpb.KV/Range",
-                            RangeRequest.newBuilder()
-                                    .setKey(prefix)
-                                    .setRangeEnd(end)
-                                    .setSortTarget(SortTarget.CREATE)
-                                    .setSortOrder(SortOrder.ASCEND)
-                                    .setLimit(1)
-                                    .build(),
-                            RangeResponse.parser(),
-                            Server.UNLIMITED);
+            RangeResponse first = server.call(
+                    "etcdserverpb.KV/Range",
+                    RangeRequest.newBuilder()
+                            .setKey(prefix)
+                            .setRangeEnd(end)
+                            .setSortTarget(SortTarget.CREATE)
+                            .setSortOrder(SortOrder.ASCEND)
+                            .setLimit(1)
+                            .build(),
+                    RangeResponse.parser(),
+                    Server.UNLIMITED);
+            server = server.persistent(); // after the first response, an outage no longer ends the command
             long next = first.getHeader().getRevision() + 1;
             if (first.getKvsCount() == 0) {
                 KeyChanges.observe(
                         session.server(), prefix, end, next, (answer, event) -> event.getType() != EventType.PUT);
                 continue;
             }
-            show(first.getHeader(), first.getKvs(0), session, invocation);
+            show(first.getHeader(), first.getKvs(0), shown, session, invocation);
             KeyChanges.observe(session.server(), first.getKvs(0).getKey(), ByteString.EMPTY, next, (answer, event) -> {
                 if (event.getType() == EventType.PUT) {
-                    show(answer.getHeader(), event.getKv(), session, invocation);
+                    show(answer.getHeader(), event.getKv(), shown, session, invocation);
                 }
                 return event.getType() == EventType.PUT;
             });
         }
     }
 
-    private static void show(ResponseHeader header, KeyValue leader, Session session, Invocation invocation) {
+    private static void show(
+            ResponseHeader header,
+            KeyValue leader,
+            AtomicReference<KeyValue> shown,
+            Session session,
+            Invocation invocation) {
+        if (leader.equals(shown.getAndSet(leader))) {
+            return; // read again after a compaction
+        }
         session.print(new RangeView(
                 RangeResponse.newBuilder().setHeader(header).addKvs(leader).build(), false));
         invocation.out().flush();

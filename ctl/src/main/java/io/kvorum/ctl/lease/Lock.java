@@ -38,8 +38,8 @@ public final class Lock implements Action {
         }
         long seconds = line.number("ttl") > 0 ? line.number("ttl") : WHERE_NONE_IS_GIVEN;
         List<String> program = line.words().subList(1, line.words().size());
-        try (Session session = Session.open(line, invocation)) {
-            Contender self = Contender.enter(session.server(), line.words().get(0), seconds, ByteString.EMPTY);
+        try (Session session = Session.open(line, invocation);
+                Contender self = Contender.enter(session.server(), line.words().get(0), seconds, ByteString.EMPTY)) {
             invocation.process().onInterrupt(() -> Contender.giveUp(self, invocation));
             ResponseHeader acquired = self.awaitTurn();
             RangeResponse own = self.own();
@@ -65,7 +65,7 @@ public final class Lock implements Action {
         invocation.process().onInterrupt(status::join);
         try {
             StartedProgram ended = StartedProgram.run(program, variables, invocation);
-            self.leave();
+            self.release();
             status.complete(ended.status());
             if (!ended.problem().isEmpty()) {
                 throw new Failure(ended.status(), ended.problem());

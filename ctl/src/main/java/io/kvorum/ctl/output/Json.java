@@ -176,8 +176,8 @@ public final class Json {
     }
 
     /** An array of rows, if there are any. */
-    Json rows(String name, List<KeyValue> rows) {
-        if (!rows.isEmpty()) {
+    Json rows(String name, Iterable<KeyValue> rows) {
+        if (rows.iterator().hasNext()) {
             begin(name, '[');
             for (KeyValue row : rows) {
                 begin('{').row(row);

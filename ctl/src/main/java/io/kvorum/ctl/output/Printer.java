@@ -1,6 +1,5 @@
 package io.kvorum.ctl.output;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Output;
 import java.util.function.IntSupplier;
@@ -57,9 +56,7 @@ public final class Printer {
                 }
             }
             case "protobuf" -> {
-                MessageLite message = view.message();
-                if (message != null) {
-                    out.print(message.toByteArray());
+                if (view.protobuf(out)) {
                     return;
                 }
             }

@@ -1,6 +1,5 @@
 package io.kvorum.ctl.output;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.ctl.cli.Output;
@@ -8,19 +7,26 @@ import io.kvorum.ctl.cli.Output;
 /** What a read has found (T81–T84). */
 public final class RangeView extends View {
     private final RangeResponse answer;
+    private final Iterable<KeyValue> rows;
     private final boolean valuesOnly;
 
     /**
      * @param valuesOnly whether the simple format leaves the keys out
      */
     public RangeView(RangeResponse answer, boolean valuesOnly) {
+        this(answer, answer.getKvsList(), valuesOnly);
+    }
+
+    /** For a response whose key-values are kept apart from it, because they may not fit in memory. */
+    public RangeView(RangeResponse answer, Iterable<KeyValue> rows, boolean valuesOnly) {
         this.answer = answer;
+        this.rows = rows;
         this.valuesOnly = valuesOnly;
     }
 
     @Override
     protected void simple(Output out, boolean hex) {
-        for (KeyValue row : answer.getKvsList()) {
+        for (KeyValue row : rows) {
             if (valuesOnly) {
                 RowText.line(out, hex, row.getValue());
             } else {
@@ -37,7 +43,7 @@ public final class RangeView extends View {
     /** The members of an object that has begun, and its end. */
     void members(Json json) {
         json.header(answer.hasHeader(), answer.getHeader())
-                .rows("kvs", answer.getKvsList())
+                .rows("kvs", rows)
                 .truth("more", answer.getMore())
                 .number("count", answer.getCount())
                 .end('}');
@@ -46,7 +52,7 @@ public final class RangeView extends View {
     @Override
     protected boolean fields(Fields fields) {
         fields.header(answer.getHeader());
-        for (KeyValue row : answer.getKvsList()) {
+        for (KeyValue row : rows) {
             fields.row("", row);
         }
         fields.line("More", Boolean.toString(answer.getMore())).number("Count", answer.getCount());
@@ -54,7 +60,18 @@ public final class RangeView extends View {
     }
 
     @Override
-    protected MessageLite message() {
-        return answer;
+    protected boolean protobuf(Output out) {
+        // Concatenated messages are one message with the fields of all.
+        if (answer.hasHeader()) {
+            out.print(RangeResponse.newBuilder()
+                    .setHeader(answer.getHeader())
+                    .build()
+                    .toByteArray());
+        }
+        for (KeyValue row : rows) {
+            out.print(RangeResponse.newBuilder().addKvs(row).build().toByteArray());
+        }
+        out.print(answer.toBuilder().clearHeader().clearKvs().build().toByteArray());
+        return true;
     }
 }

@@ -22,6 +22,15 @@ public abstract class View {
         return null;
     }
 
+    /** Prints the serialized {@link #message}; false if the command does not have this format. */
+    protected boolean protobuf(Output out) {
+        MessageLite message = message();
+        if (message != null) {
+            out.print(message.toByteArray());
+        }
+        return message != null;
+    }
+
     /** As a table; null if the command does not have this format. */
     protected @Nullable Table table() {
         return null;

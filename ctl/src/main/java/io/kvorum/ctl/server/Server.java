@@ -2,10 +2,11 @@ package io.kvorum.ctl.server;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.AnswerStream;
-import io.kvorum.client.Conversation;
 import io.kvorum.client.EtcdClient;
+import io.kvorum.client.ResponseReader;
 import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,12 +45,7 @@ public final class Server implements AutoCloseable {
      * @throws ServerFailure if there is no answer, or an error
      */
     public <A extends MessageLite> A call(String method, MessageLite request, Parser<A> answers, long limit) {
-        int size = request.getSerializedSize();
-        if (size > largestRequest) {
-            throw new ServerFailure(
-                    "ResourceExhausted",
-                    "trying to send message larger than max (" + size + " vs. " + largestRequest + ")");
-        }
+        checkSize(request);
         EtcdClient within = client.within(Duration.ofNanos(limit));
         try {
             return isRead(method)
@@ -60,9 +56,19 @@ public final class Server implements AutoCloseable {
         }
     }
 
+    private void checkSize(MessageLite request) {
+        int size = request.getSerializedSize();
+        if (size > largestRequest) {
+            throw new ServerFailure(
+                    "ResourceExhausted",
+                    "trying to send message larger than max (" + size + " vs. " + largestRequest + ")");
+        }
+    }
+
     private static boolean isRead(String method) {
         return switch (method.substring(method.indexOf('/') + 1)) {
             case "Range",
+                    "LeaseKeepAlive",
                     "MemberList",
                     "Status",
                     "HashKV",
@@ -98,38 +104,52 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /** Many requests, and answers to them. */
-    public <A extends MessageLite> Dialogue<A> open(String method, Parser<A> answers) {
+    /** Like {@link #call} for a read-only method whose response may not fit in memory. */
+    public <A> A read(String method, MessageLite request, ResponseReader<A> reader, long limit) {
+        checkSize(request);
         try {
-            Conversation<A> conversation =
-                    client.within(Duration.ZERO).methods().converse(method, answers);
-            return new Dialogue<>(conversation);
+            return client.within(Duration.ofNanos(limit)).methods().readIncrementally(method, request, reader);
         } catch (EtcdException failure) {
             throw failure(failure);
         }
     }
 
-    /** A command that waits as etcdctl does has nothing to say of servers but that the time is over (T32). */
-    private ServerFailure failure(EtcdException failure) {
-        boolean isOver = failure.status() == StatusCode.DEADLINE_EXCEEDED
-                || isPatient
-                        && failure.status() == StatusCode.UNAVAILABLE
-                        && failure.code().isEmpty();
-        if (isOver) {
-            return ServerFailure.timeout();
-        }
-        return failure.status() == StatusCode.UNAVAILABLE && failure.code().isEmpty()
-                ? new ServerFailure("", "no server answers: " + unreached(failure.text()))
-                : ServerFailure.of(failure);
+    /** The same connection for a command that is already running: its calls wait for a server to come back. */
+    public Server persistent() {
+        return new Server(client.persistent(), largestRequest, true, true);
     }
 
-    /** Why, and what to try. Java's words for a certificate of an unknown authority say nothing to others. */
-    private static String unreached(String reason) {
+    /** The client, without a timeout, for watches and leases. Translate its errors with {@link #failure}. */
+    public EtcdClient client() {
+        return client.within(Duration.ZERO);
+    }
+
+    /** Translates an error of the client. Under the name etcdctl, an unreachable server is reported only as a timeout (T32). */
+    public ServerFailure failure(EtcdException failure) {
+        boolean unreachable =
+                failure.status() == StatusCode.UNAVAILABLE && failure.code().isEmpty();
+        // A write that may have been applied was not retried, so it has not timed out.
+        boolean timedOut = isPatient && unreachable && failure.retry() == Retry.SAFE;
+        if (timedOut || failure.status() == StatusCode.DEADLINE_EXCEEDED) {
+            return ServerFailure.timeout();
+        }
+        if (!unreachable || isPatient) {
+            return ServerFailure.of(failure);
+        }
+        return new ServerFailure(
+                "",
+                failure.retry() == Retry.SAFE
+                        ? "no server is available: " + withAdvice(failure.text())
+                        : failure.text() + ". If the command writes, it may still have taken effect");
+    }
+
+    /** Also replaces Java's obscure message for a certificate from an unknown CA. */
+    private static String withAdvice(String reason) {
         int unknown = reason.indexOf("PKIX path building failed");
         return unknown < 0
-                ? reason + ". --endpoints=HOST:PORT names others"
+                ? reason + ". Use --endpoints=HOST:PORT to connect to other servers"
                 : reason.substring(0, unknown)
-                        + "its certificate is from an authority that is not trusted here. --cacert=FILE names another";
+                        + "the server's certificate is signed by an unknown CA. Pass the CA bundle with --cacert=FILE";
     }
 
     @Override

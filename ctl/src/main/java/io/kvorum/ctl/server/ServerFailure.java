@@ -38,11 +38,6 @@ public final class ServerFailure extends RuntimeException {
         return status.isEmpty() ? description : "rpc error: code = " + status + " desc = " + description;
     }
 
-    /** Whether no server could be asked, so that it may go better later. */
-    public boolean isUnreached() {
-        return status.equals("Unavailable");
-    }
-
     /** Whether the user was refused, and not what it asked for. */
     public boolean isLogin() {
         return description.contains("authentication failed");

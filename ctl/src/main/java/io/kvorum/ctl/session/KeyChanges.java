@@ -1,48 +1,56 @@
 package io.kvorum.ctl.session;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
-import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.Event.EventType;
-import io.kvorum.ctl.server.Dialogue;
+import io.kvorum.client.Watcher;
+import io.kvorum.client.error.EtcdException;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Waits for changes of keys, whatever becomes of the servers meanwhile. */
+/** Watches for commands that react to events. They wait through outages of any length; the client resumes them. */
 public final class KeyChanges {
-    private static final long PAUSE = 250_000_000;
-
     private KeyChanges() {}
 
-    /** Takes each change. */
+    /** Receives events. */
     public interface Observer {
-        /** Whether to go on. */
+        /** Returns whether to continue. */
         boolean changed(WatchResponse answer, Event event);
     }
 
-    /** Returns when the key was deleted at this revision or later. */
+    /** Returns when the key was deleted at this revision or later, or may have been: see {@link #observe}. */
     public static void awaitDeletion(Server server, ByteString key, long revision) {
         observe(server, key, ByteString.EMPTY, revision, (answer, event) -> event.getType() != EventType.DELETE);
     }
 
-    /** Gives each change from a revision on to an observer, until that has seen enough. */
+    /**
+     * Passes each event from a revision on to the observer. Returns when the observer says so, or when events were lost to compaction;
+     * in both cases the caller reads the keys again.
+     */
     public static void observe(Server server, ByteString key, ByteString end, long revision, Observer observer) {
-        follow(server, key, end, revision, answer -> {
-            for (Event event : answer.getEventsList()) {
-                if (!observer.changed(answer, event)) {
-                    return false;
+        try {
+            follow(server, key, end, revision, answer -> {
+                for (Event event : answer.getEventsList()) {
+                    if (!observer.changed(answer, event)) {
+                        return false;
+                    }
                 }
+                return true;
+            });
+        } catch (ServerFailure failure) {
+            if (!failure.is(ErrorCode.COMPACTED.text())) {
+                throw failure;
             }
-            return true;
-        });
+        }
     }
 
-    /** Gives the changes from a revision on, those of an answer together. */
+    /** Passes on the events of each response from a revision on. Ends only with an exception, also for compaction. */
     public static void inAnswers(
             Server server, ByteString key, ByteString end, long revision, Consumer<List<Event>> observer) {
         follow(server, key, end, revision, answer -> {
@@ -53,41 +61,18 @@ public final class KeyChanges {
 
     private static void follow(
             Server server, ByteString key, ByteString end, long revision, Predicate<WatchResponse> observer) {
-        long next = revision;
-        while (true) {
-            try (Dialogue<WatchResponse> changes = server.open("etcdserverpb.Watch/Watch", WatchResponse.parser())) {
-                changes.send(WatchRequest.newBuilder()
-                        .setCreateRequest(WatchCreateRequest.newBuilder()
-                                .setKey(key)
-                                .setRangeEnd(end)
-                                .setStartRevision(next))
-                        .build());
-                for (WatchResponse answer = changes.next(); answer != null; answer = changes.next()) {
-                    if (answer.getCanceled()) {
-                        throw new ServerFailure("", reason(answer));
-                    }
-                    if (!observer.test(answer)) {
-                        return;
-                    }
-                    if (answer.getEventsCount() > 0) {
-                        next = answer.getEvents(answer.getEventsCount() - 1)
-                                        .getKv()
-                                        .getModRevision()
-                                + 1;
-                    }
-                }
-            } catch (ServerFailure failure) {
-                if (!failure.isUnreached()) {
-                    throw failure;
-                }
+        WatchCreateRequest request = WatchCreateRequest.newBuilder()
+                .setKey(key)
+                .setRangeEnd(end)
+                .setStartRevision(revision)
+                .setProgressNotify(true) // keeps the resume position of idle keys ahead of compaction
+                .build();
+        try (Watcher watcher = server.persistent().client().watch(request)) {
+            while (observer.test(watcher.next())) {
+                // The observer does the work.
             }
-            Pause.of(PAUSE);
+        } catch (EtcdException failure) {
+            throw server.failure(failure);
         }
-    }
-
-    private static String reason(WatchResponse answer) {
-        return answer.getCompactRevision() > 0
-                ? "etcdserver: mvcc: required revision has been compacted"
-                : answer.getCancelReason();
     }
 }

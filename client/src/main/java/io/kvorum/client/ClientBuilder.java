@@ -25,6 +25,7 @@ public final class ClientBuilder {
     private int largestAnswer = 1 << 30;
 
     ClientBuilder(List<String> endpoints) {
+        ProtobufRuntime.check();
         this.endpoints.addAll(endpoints);
     }
 

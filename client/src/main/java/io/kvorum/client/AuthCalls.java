@@ -36,7 +36,7 @@ import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
 import io.kvorum.client.error.EtcdException;
 
-/** Users, roles and what they may do. Every call throws {@link EtcdException} without an answer. Any thread. */
+/** etcd's Auth service: users, roles and permissions. A failed call throws {@link EtcdException}. Thread-safe. */
 public final class AuthCalls {
     private final Calls calls;
 
@@ -44,22 +44,22 @@ public final class AuthCalls {
         this.calls = calls;
     }
 
-    /** Demands from now on that everybody logs in. */
+    /** Enables authentication. The user {@code root} must exist and have the role {@code root}. */
     public AuthEnableResponse authEnable(AuthEnableRequest request) {
         return calls.change("etcdserverpb.Auth/AuthEnable", request, AuthEnableResponse.parser());
     }
 
-    /** Lets everybody do everything. */
+    /** Disables authentication. */
     public AuthDisableResponse authDisable(AuthDisableRequest request) {
         return calls.change("etcdserverpb.Auth/AuthDisable", request, AuthDisableResponse.parser());
     }
 
-    /** Says whether users have to log in. */
+    /** Returns whether authentication is enabled. */
     public AuthStatusResponse authStatus(AuthStatusRequest request) {
         return calls.read("etcdserverpb.Auth/AuthStatus", request, AuthStatusResponse.parser());
     }
 
-    /** Exchanges a password for a token. The client does so by itself. */
+    /** Exchanges a user name and password for a token. A client built with a user does this automatically. */
     public AuthenticateResponse authenticate(AuthenticateRequest request) {
         return calls.read("etcdserverpb.Auth/Authenticate", request, AuthenticateResponse.parser());
     }
@@ -69,7 +69,7 @@ public final class AuthCalls {
         return calls.change("etcdserverpb.Auth/UserAdd", request, AuthUserAddResponse.parser());
     }
 
-    /** Says which roles a user has. */
+    /** Returns a user's roles. */
     public AuthUserGetResponse userGet(AuthUserGetRequest request) {
         return calls.read("etcdserverpb.Auth/UserGet", request, AuthUserGetResponse.parser());
     }
@@ -84,17 +84,17 @@ public final class AuthCalls {
         return calls.change("etcdserverpb.Auth/UserDelete", request, AuthUserDeleteResponse.parser());
     }
 
-    /** Gives a user another password. */
+    /** Changes a user's password. */
     public AuthUserChangePasswordResponse userChangePassword(AuthUserChangePasswordRequest request) {
         return calls.change("etcdserverpb.Auth/UserChangePassword", request, AuthUserChangePasswordResponse.parser());
     }
 
-    /** Gives a user a role. */
+    /** Grants a role to a user. */
     public AuthUserGrantRoleResponse userGrantRole(AuthUserGrantRoleRequest request) {
         return calls.change("etcdserverpb.Auth/UserGrantRole", request, AuthUserGrantRoleResponse.parser());
     }
 
-    /** Takes a role from a user. */
+    /** Revokes a role from a user. */
     public AuthUserRevokeRoleResponse userRevokeRole(AuthUserRevokeRoleRequest request) {
         return calls.change("etcdserverpb.Auth/UserRevokeRole", request, AuthUserRevokeRoleResponse.parser());
     }
@@ -104,7 +104,7 @@ public final class AuthCalls {
         return calls.change("etcdserverpb.Auth/RoleAdd", request, AuthRoleAddResponse.parser());
     }
 
-    /** Says what a role permits. */
+    /** Returns a role's permissions. */
     public AuthRoleGetResponse roleGet(AuthRoleGetRequest request) {
         return calls.read("etcdserverpb.Auth/RoleGet", request, AuthRoleGetResponse.parser());
     }
@@ -119,12 +119,12 @@ public final class AuthCalls {
         return calls.change("etcdserverpb.Auth/RoleDelete", request, AuthRoleDeleteResponse.parser());
     }
 
-    /** Permits something to a role. */
+    /** Grants a role access to a key or a range. */
     public AuthRoleGrantPermissionResponse roleGrantPermission(AuthRoleGrantPermissionRequest request) {
         return calls.change("etcdserverpb.Auth/RoleGrantPermission", request, AuthRoleGrantPermissionResponse.parser());
     }
 
-    /** Takes a permission from a role. */
+    /** Revokes a permission from a role. */
     public AuthRoleRevokePermissionResponse roleRevokePermission(AuthRoleRevokePermissionRequest request) {
         return calls.change(
                 "etcdserverpb.Auth/RoleRevokePermission", request, AuthRoleRevokePermissionResponse.parser());

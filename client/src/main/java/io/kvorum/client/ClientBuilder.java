@@ -5,10 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of a client. All have values with which a client of one cluster works; one thread. {@link #build} connects to nobody: the
- * first call does.
- */
+/** Configures an {@link EtcdClient}. Every option has a default. Not thread-safe. */
 public final class ClientBuilder {
     private final List<String> endpoints = new ArrayList<>();
     private Duration timeout = Duration.ofSeconds(5);
@@ -29,24 +26,24 @@ public final class ClientBuilder {
         this.endpoints.addAll(endpoints);
     }
 
-    /** How long a call with one answer may take, all attempts together; zero for no limit. 5 seconds if not given. */
+    /** Sets the timeout of a call with one response, across all retries; zero for none. The default is 5 seconds. */
     public ClientBuilder timeout(Duration whole) {
         timeout = notNegative(whole);
         return this;
     }
 
-    /** How long one member may take to let the client in. 2 seconds if not given. */
+    /** Sets the timeout for establishing a connection to one member. The default is 2 seconds. */
     public ClientBuilder connectTimeout(Duration each) {
         connectTimeout = notNegative(each);
         return this;
     }
 
     /**
-     * When a member is taken for lost: it has been silent while a call waited, and does not answer to a ping either.
+     * Configures keepalive pings, which detect a dead connection while calls are waiting.
      *
-     * @param quiet before the ping, at least 5 seconds, since members take more pings for an attack; zero for none. 10 seconds if not
-     *     given
-     * @param answer how long the answer may take, at least 1 second. 6 seconds if not given
+     * @param quiet idle time before a ping; zero disables pings. Raised to 5 seconds if lower, because members disconnect
+     *     clients that ping more often. The default is 10 seconds
+     * @param answer timeout for the response to a ping, raised to 1 second if lower. The default is 6 seconds
      */
     public ClientBuilder keepAlive(Duration quiet, Duration answer) {
         silence = notNegative(quiet).isZero() ? quiet : atLeast(quiet, 5);
@@ -58,64 +55,69 @@ public final class ClientBuilder {
         return time.toSeconds() < seconds ? Duration.ofSeconds(seconds) : time;
     }
 
-    /** How TLS is spoken with {@code https} endpoints, and with those that name no scheme; null, as if not given, for the usual way. */
+    /**
+     * Sets the TLS options for {@code https} and {@code unixs} endpoints, and enables TLS for endpoints without a scheme. With
+     * null, the default, only the former use TLS, with {@link TlsOptions#usual()}.
+     */
     public ClientBuilder tls(@Nullable TlsOptions options) {
         tls = options;
         return this;
     }
 
-    /** Who calls. The client logs in before its first call, and again when its token has expired. */
+    /** Sets the credentials. The client logs in before its first call, and again whenever its token is no longer valid. */
     public ClientBuilder user(String name, String secret) {
         user = name;
         password = secret;
         return this;
     }
 
-    /** A token that says who calls, in place of a login ({@code etcdctl --auth-jwt-token}). The client cannot renew it. */
+    /** Uses this token instead of logging in ({@code etcdctl --auth-jwt-token}). The client cannot renew it. */
     public ClientBuilder token(String ready) {
         token = ready;
         return this;
     }
 
-    /** Whether calls go to the members in turn, as they do if this is not given, or to one until it fails. */
+    /** If true, the default, calls go to the members round-robin. If false, they go to one member until it fails. */
     public ClientBuilder balanced(boolean inTurn) {
         balanced = inTurn;
         return this;
     }
 
-    /** Whether a call that may be repeated is until its time is up, as if this is not given, or only once at each endpoint. */
+    /**
+     * If true, the default, calls that are safe to retry are retried until the timeout. If false, each endpoint is tried once.
+     */
     public ClientBuilder persistent(boolean untilTimeout) {
         persistent = untilTimeout;
         return this;
     }
 
     /**
-     * Gives each write an id, so that it can be sent again when its answer was lost. Kvorum remembers so many ids only: leave this
-     * out where thousands of writes come each second. A plain etcd remembers none, which the client notices; writes with an unknown
-     * outcome are then reported, never repeated.
+     * Gives each write a request id, so that it can be retried safely when its response is lost. Off by default. Kvorum
+     * remembers a limited number of ids, so leave it off at thousands of writes per second. etcd ignores the ids; the client
+     * detects this and reports a write with an unknown outcome instead of retrying it.
      */
     public ClientBuilder requestIds(boolean each) {
         requestIds = each;
         return this;
     }
 
-    /** The longest answer that is read, bytes. 1 GiB if not given. */
+    /** Sets the maximum size of a response message, in bytes. The default is 1 GiB. */
     public ClientBuilder largestAnswer(int bytes) {
         if (bytes < 0) {
-            throw new IllegalArgumentException("a negative length: " + bytes);
+            throw new IllegalArgumentException("the maximum response size must not be negative: " + bytes);
         }
         largestAnswer = bytes;
         return this;
     }
 
     /**
-     * Makes the client, which connects with its first call.
+     * Creates the client, which connects at its first call.
      *
-     * @throws IllegalArgumentException if an endpoint or a file of TLS cannot be used; the message names it
+     * @throws IllegalArgumentException if an endpoint or a TLS file is invalid; the message names it
      */
     public EtcdClient build() {
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint: name the address of a member");
+            throw new IllegalArgumentException("no endpoints given: pass the client URL of at least one member");
         }
         List<Endpoint> members = new ArrayList<>();
         for (String endpoint : endpoints) {
@@ -140,7 +142,7 @@ public final class ClientBuilder {
 
     private static Duration notNegative(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("a negative time: " + time);
+            throw new IllegalArgumentException("a timeout or interval must not be negative: " + time);
         }
         return time;
     }

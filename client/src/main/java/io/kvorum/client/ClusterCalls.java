@@ -12,7 +12,7 @@ import io.kvorum.api.etcdserverpb.MemberUpdateRequest;
 import io.kvorum.api.etcdserverpb.MemberUpdateResponse;
 import io.kvorum.client.error.EtcdException;
 
-/** The members of the cluster. Every call throws {@link EtcdException} without an answer. Any thread. */
+/** etcd's Cluster service: membership. A failed call throws {@link EtcdException}. Thread-safe. */
 public final class ClusterCalls {
     private final Calls calls;
 
@@ -20,17 +20,17 @@ public final class ClusterCalls {
         this.calls = calls;
     }
 
-    /** Announces a new member, which is started then. */
+    /** Adds a member to the cluster. Start its process afterwards. */
     public MemberAddResponse memberAdd(MemberAddRequest request) {
         return calls.change("etcdserverpb.Cluster/MemberAdd", request, MemberAddResponse.parser());
     }
 
-    /** Removes a member for good. */
+    /** Removes a member permanently. */
     public MemberRemoveResponse memberRemove(MemberRemoveRequest request) {
         return calls.change("etcdserverpb.Cluster/MemberRemove", request, MemberRemoveResponse.parser());
     }
 
-    /** Changes where the other members reach one. */
+    /** Changes a member's peer URLs. */
     public MemberUpdateResponse memberUpdate(MemberUpdateRequest request) {
         return calls.change("etcdserverpb.Cluster/MemberUpdate", request, MemberUpdateResponse.parser());
     }
@@ -40,7 +40,7 @@ public final class ClusterCalls {
         return calls.read("etcdserverpb.Cluster/MemberList", request, MemberListResponse.parser());
     }
 
-    /** Gives a learner a vote. */
+    /** Promotes a learner to a voting member. */
     public MemberPromoteResponse memberPromote(MemberPromoteRequest request) {
         return calls.change("etcdserverpb.Cluster/MemberPromote", request, MemberPromoteResponse.parser());
     }

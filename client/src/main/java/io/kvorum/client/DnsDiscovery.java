@@ -14,28 +14,28 @@ import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * Members that DNS names for a domain ({@code etcdctl --discovery-srv}): those of the service {@code _etcd-client-ssl._tcp} by TLS, then
- * those of {@code _etcd-client._tcp}. Blocks; any thread.
+ * Finds endpoints in DNS SRV records ({@code etcdctl --discovery-srv}): first {@code _etcd-client-ssl._tcp}, which uses TLS,
+ * then {@code _etcd-client._tcp}. Lookups block. Thread-safe.
  */
 public final class DnsDiscovery {
     private final String server;
 
-    /** Asks the DNS servers that the machine is configured with. */
+    /** Uses the system's DNS servers. */
     public DnsDiscovery() {
         this("");
     }
 
-    /** @param server {@code host:port} of the DNS server that is asked */
+    /** Uses the DNS server at this {@code host:port}. */
     public DnsDiscovery(String server) {
         this.server = server;
     }
 
     /**
-     * The endpoints for a client, in the order of their priority.
+     * Returns the endpoints, ordered by SRV priority and weight.
      *
      * @param domain such as {@code example.com}
-     * @param cluster which of several in the domain ({@code --discovery-srv-name}); empty for the one without a name
-     * @throws EtcdException if there are none, or no DNS server answers
+     * @param cluster the suffix that tells clusters in one domain apart ({@code --discovery-srv-name}); empty for none
+     * @throws EtcdException if there are no records, or no DNS server responds
      */
     public List<String> endpoints(String domain, String cluster) {
         String end = (cluster.isEmpty() ? "" : "-" + cluster) + "._tcp." + domain;
@@ -50,7 +50,8 @@ public final class DnsDiscovery {
             }
         }
         if (found.isEmpty()) {
-            throw EtcdException.unreached("DNS names no members: there is no record SRV for _etcd-client" + end, null);
+            throw EtcdException.unreached(
+                    "DNS discovery found no endpoints: there is no SRV record for _etcd-client" + end, null);
         }
         return found;
     }

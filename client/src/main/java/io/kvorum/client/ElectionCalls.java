@@ -10,7 +10,7 @@ import io.kvorum.api.v3electionpb.ResignRequest;
 import io.kvorum.api.v3electionpb.ResignResponse;
 import io.kvorum.client.error.EtcdException;
 
-/** Elections among clients. Every call throws {@link EtcdException} without an answer. Any thread. */
+/** etcd's Election service: leader election among clients. A failed call throws {@link EtcdException}. Thread-safe. */
 public final class ElectionCalls {
     private final Calls calls;
 
@@ -18,27 +18,27 @@ public final class ElectionCalls {
         this.calls = calls;
     }
 
-    /** Waits until this client leads, however long that takes unless the client has a limit of its own. */
+    /** Waits until the caller is elected. There is no timeout unless {@link EtcdClient#within} sets one. */
     public CampaignResponse campaign(CampaignRequest request) {
         return calls.await("v3electionpb.Election/Campaign", request, CampaignResponse.parser());
     }
 
-    /** Changes what the leader says. */
+    /** Updates the leader's value without a new election. */
     public ProclaimResponse proclaim(ProclaimRequest request) {
         return calls.change("v3electionpb.Election/Proclaim", request, ProclaimResponse.parser());
     }
 
-    /** Says who leads. */
+    /** Returns the current leader of an election. */
     public LeaderResponse leader(LeaderRequest request) {
         return calls.read("v3electionpb.Election/Leader", request, LeaderResponse.parser());
     }
 
-    /** Who leads, now and whenever that changes. */
+    /** Streams the current leader and every change. The stream is not resumed after a failure. */
     public AnswerStream<LeaderResponse> observe(LeaderRequest request) {
         return calls.stream("v3electionpb.Election/Observe", request, LeaderResponse.parser());
     }
 
-    /** Leads no longer. */
+    /** Gives up leadership, so that the next candidate is elected. */
     public ResignResponse resign(ResignRequest request) {
         return calls.change("v3electionpb.Election/Resign", request, ResignResponse.parser());
     }

@@ -54,7 +54,7 @@ record Endpoint(String name, String authority, String host, int port, boolean se
             // Said below.
         }
         throw new IllegalArgumentException(
-                "\"" + text + "\" is no endpoint: write http://HOST:PORT or https://HOST:PORT");
+                "\"" + text + "\" is not a valid endpoint: use http://HOST:PORT or https://HOST:PORT");
     }
 
     /**

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A client of a cluster that speaks etcd's v3 API. Calls block, and throw {@link EtcdException} without an answer. Any thread.
+ * A client for etcd's v3 API. Calls block, and throw {@link EtcdException} if they fail. Thread-safe.
  *
- * <p>{@link #within}, {@link #at} and {@link #called} give the same client with other manners: they share its connections, and closing
- * one of them closes all.
+ * <p>{@link #within}, {@link #persistent}, {@link #at} and {@link #called} return views with different options. Views share the
+ * client's connections, and closing any of them closes all.
  */
 public final class EtcdClient implements AutoCloseable {
     private final Calls calls;
@@ -37,21 +37,26 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * A client with the usual options. The first call connects.
+     * Creates a client with the default options. It connects at its first call.
      *
-     * @param endpoints members of one cluster: {@code http://host:port}, {@code https://host:port}, {@code host:port}, or a socket in the
-     *     file system, {@code unix://path} or {@code unixs://path}
+     * @param endpoints members of one cluster: {@code http://host:port}, {@code https://host:port}, {@code host:port}, or a Unix
+     *     domain socket as {@code unix://path} or {@code unixs://path}
+     * @throws IllegalStateException if the protobuf-java on the class path is too old
      */
     public static EtcdClient of(String... endpoints) {
         return to(Arrays.asList(endpoints)).build();
     }
 
-    /** A client with other options. */
+    /**
+     * Returns a builder for a client of these endpoints, written as for {@link #of}.
+     *
+     * @throws IllegalStateException if the protobuf-java on the class path is too old
+     */
     public static ClientBuilder to(List<String> endpoints) {
         return new ClientBuilder(endpoints);
     }
 
-    /** This client, whose calls may take so long, all attempts together; zero for no limit. */
+    /** Returns a view whose calls have this timeout, across all retries; zero for none. */
     public EtcdClient within(Duration time) {
         return new EtcdClient(calls.within(time), leases);
     }
@@ -62,76 +67,76 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * This client, which asks one member only.
+     * Returns a view that calls only one member.
      *
-     * @param endpoint as it was given when the client was made
+     * @param endpoint one of the client's endpoints, spelled the same way
      */
     public EtcdClient at(String endpoint) {
         return new EtcdClient(calls.at(endpoint), leases);
     }
 
     /**
-     * This client for one write, which has a name. Kvorum carries a write out once, however often it comes under its name: also a later
-     * process may send it again. A plain etcd knows no names.
+     * Returns a view for one write with this request id. Kvorum applies a write once, however often it is sent with the same id,
+     * even by a later process. etcd ignores the id.
      *
-     * @param requestId up to 64 printable characters of ASCII, used for nothing else
+     * @param requestId 1 to 64 printable ASCII characters, unique to this write
      */
     public EtcdClient called(String requestId) {
         if (!RequestIds.usable(requestId)) {
-            throw new IllegalArgumentException("a request id has 1 to 64 printable characters of ASCII");
+            throw new IllegalArgumentException("a request id must have 1 to 64 printable ASCII characters");
         }
         return new EtcdClient(calls.called(requestId), leases);
     }
 
     /**
-     * Begins to connect, and returns at once. For tools: while they make their first request, which loads many classes, the connection
-     * comes about. Calls connect by themselves.
+     * Starts connecting in the background. Optional: it lets a short-lived program connect while it loads the classes for its
+     * first request.
      */
     public void connect() {
         calls.connect();
     }
 
-    /** Keys and values. */
+    /** Returns the calls for keys and values. */
     public KvCalls kv() {
         return new KvCalls(calls);
     }
 
-    /** Leases. */
+    /** Returns the calls for leases. */
     public LeaseCalls lease() {
         return new LeaseCalls(calls);
     }
 
-    /** Members. */
+    /** Returns the calls for membership. */
     public ClusterCalls cluster() {
         return new ClusterCalls(calls);
     }
 
-    /** Users and roles. */
+    /** Returns the calls for users and roles. */
     public AuthCalls auth() {
         return new AuthCalls(calls);
     }
 
-    /** What operators do. */
+    /** Returns the calls for status, alarms, backups and defragmentation. */
     public MaintenanceCalls maintenance() {
         return new MaintenanceCalls(calls);
     }
 
-    /** Locks. */
+    /** Returns the calls for distributed locks. */
     public LockCalls lock() {
         return new LockCalls(calls);
     }
 
-    /** Elections. */
+    /** Returns the calls for leader election among clients. */
     public ElectionCalls election() {
         return new ElectionCalls(calls);
     }
 
-    /** Calls by the name of their method. */
+    /** Returns the calls by gRPC method name. */
     public MethodCalls methods() {
         return new MethodCalls(calls);
     }
 
-    /** Writes a key; gives the revision of the change. */
+    /** Writes a key and value as UTF-8, and returns the revision of the write. */
     public long put(String key, String value) {
         PutRequest request = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
@@ -140,7 +145,7 @@ public final class EtcdClient implements AutoCloseable {
         return kv().put(request).getHeader().getRevision();
     }
 
-    /** The value of a key; empty if there is none. */
+    /** Returns the value of a key as UTF-8; empty if the key does not exist. */
     public Optional<String> get(String key) {
         List<KeyValue> found = kv().range(RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(key))
@@ -152,24 +157,24 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * Reads many keys as they are at one moment, in answers of a bounded number of rows.
+     * Reads a range in pages, all at the same revision.
      *
-     * @param request its order must be that of the keys
-     * @param rows in each page
+     * @param request must sort by key in ascending order, which is the default; its limit is ignored
+     * @param rows the maximum number of keys in a page
      */
     public RangePages pages(RangeRequest request, int rows) {
         return new RangePages(kv(), request, rows);
     }
 
-    /** Watches keys. Returns when the watch stands: what changes from then on is seen. */
+    /** Starts a watch. Returns when the member has created it, so that every later change is delivered. */
     public Watcher watch(WatchCreateRequest request) {
         return new Watcher(calls, request);
     }
 
     /**
-     * Watches keys on a thread of its own. What {@code changes} throws ends the watch.
+     * Starts a watch that delivers its responses on its own thread. An exception from {@code changes} ends the watch.
      *
-     * @param end hears once why the watch has ended, unless it was closed
+     * @param end called once with the reason if the watch ends without being closed
      */
     public Watcher watch(
             WatchCreateRequest request, Consumer<? super WatchResponse> changes, Consumer<? super Throwable> end) {
@@ -183,7 +188,7 @@ public final class EtcdClient implements AutoCloseable {
         return new WatchGroup(calls);
     }
 
-    /** Makes a lease, and renews it until it is closed. */
+    /** Grants a lease and renews it until it is closed. The TTL is rounded down to whole seconds, and is at least 1. */
     public KeptLease keep(Duration timeToLive) {
         long asked = System.nanoTime();
         LeaseGrantResponse granted = lease().leaseGrant(LeaseGrantRequest.newBuilder()
@@ -207,7 +212,7 @@ public final class EtcdClient implements AutoCloseable {
         return leases.keep(id, asked, first.getTTL(), renewals);
     }
 
-    /** Ends all calls and watches. Leases expire within their time to live. Returns when no thread of the client is left. */
+    /** Cancels all calls and watches, stops renewing leases, and waits for the client's threads to exit. */
     @Override
     public void close() {
         leases.close();

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * A lease that the client renews until it is closed or lost. Keys that are attached to it stay meanwhile. Any thread.
- */
+/** A lease that the client renews after each third of its TTL, until it is closed or lost. Thread-safe. */
 public final class KeptLease implements AutoCloseable {
     private final LeaseKeeper keeper;
     private final long id;
@@ -32,34 +30,35 @@ public final class KeptLease implements AutoCloseable {
         renewed(granted, seconds);
     }
 
-    /** Its number, for the field {@code lease} of puts. */
+    /** Returns the lease id, for the {@code lease} field of a put. */
     public long id() {
         return id;
     }
 
     /**
-     * Whether the lease surely lives: a member has confirmed it so lately that it cannot have expired. Clocks of members and clients
-     * run at one pace, or this is not sure.
+     * Returns whether the lease cannot have expired yet, because its last renewal was sent less than a TTL ago. This assumes
+     * that the clocks of client and members run at the same rate.
      */
     public boolean alive() {
         return !lost.isDone() && left() > 0;
     }
 
     /**
-     * Completes when the lease may have expired, or was revoked; exceptionally with an {@link EtcdException} if the cluster refuses to
-     * renew it. Never after {@link #close}. Callbacks must not block: they run on the thread that renews.
+     * Returns a future that completes when the lease was revoked or may have expired, or exceptionally with an {@link
+     * EtcdException} if the cluster rejects the renewal. It does not complete after {@link #close}. Callbacks run on the thread
+     * that renews all leases and must not block.
      */
     public CompletableFuture<Void> lost() {
         return lost.copy();
     }
 
-    /** Revokes the lease, with its keys. */
+    /** Stops renewing and revokes the lease, which deletes its keys. */
     public void revoke() {
         close();
         keeper.revoke(id);
     }
 
-    /** Renews it no more: it expires within its time to live. */
+    /** Stops renewing. The lease expires within its TTL. */
     @Override
     public void close() {
         keeper.forget(this);

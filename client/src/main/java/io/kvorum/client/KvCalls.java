@@ -15,7 +15,7 @@ import io.kvorum.api.etcdserverpb.TxnResponse;
 import io.kvorum.client.error.EtcdException;
 import java.util.List;
 
-/** Keys and their values. Every call throws {@link EtcdException} without an answer. Any thread. */
+/** etcd's KV service: keys and values. A failed call throws {@link EtcdException}. Thread-safe. */
 public final class KvCalls {
     private final Calls calls;
 
@@ -23,12 +23,12 @@ public final class KvCalls {
         this.calls = calls;
     }
 
-    /** Reads keys, all in one answer: {@link EtcdClient#pages} is for many. */
+    /** Reads a key or a range in one response. For large ranges, see {@link EtcdClient#pages}. */
     public RangeResponse range(RangeRequest request) {
         return calls.read("etcdserverpb.KV/Range", request, RangeResponse.parser());
     }
 
-    /** Reads keys piece by piece. Kvorum and etcd from 3.7 on have this; others answer {@code UNIMPLEMENTED}. */
+    /** Reads a range in chunks. Needs Kvorum or etcd 3.7; older servers return {@code UNIMPLEMENTED}. */
     public AnswerStream<RangeStreamResponse> rangeStream(RangeRequest request) {
         return calls.stream("etcdserverpb.KV/RangeStream", request, RangeStreamResponse.parser());
     }
@@ -38,12 +38,15 @@ public final class KvCalls {
         return calls.write("etcdserverpb.KV/Put", request, PutResponse.parser());
     }
 
-    /** Deletes keys. */
+    /** Deletes a key or a range. */
     public DeleteRangeResponse deleteRange(DeleteRangeRequest request) {
         return calls.write("etcdserverpb.KV/DeleteRange", request, DeleteRangeResponse.parser());
     }
 
-    /** Compares, and does one thing or another, as one step. */
+    /**
+     * Runs a transaction atomically: the comparisons, then the success or the failure requests. A read-only transaction is
+     * retried like a read.
+     */
     public TxnResponse txn(TxnRequest request) {
         return writes(request.getSuccessList()) || writes(request.getFailureList())
                 ? calls.write("etcdserverpb.KV/Txn", request, TxnResponse.parser())
@@ -63,7 +66,7 @@ public final class KvCalls {
         return false;
     }
 
-    /** Forgets the history up to a revision. */
+    /** Discards the history before a revision. */
     public CompactionResponse compact(CompactionRequest request) {
         return calls.write("etcdserverpb.KV/Compact", request, CompactionResponse.parser());
     }

@@ -12,7 +12,10 @@ import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.kvorum.client.error.EtcdException;
 
-/** Leases: lifetimes that keys are attached to. Every call throws {@link EtcdException} without an answer. Any thread. */
+/**
+ * etcd's Lease service. Keys attached to a lease are deleted when it expires. A failed call throws {@link EtcdException}.
+ * Thread-safe.
+ */
 public final class LeaseCalls {
     private final Calls calls;
 
@@ -20,12 +23,12 @@ public final class LeaseCalls {
         this.calls = calls;
     }
 
-    /** Makes a lease. It expires unless it is renewed: {@link EtcdClient#keep} does both. */
+    /** Grants a lease, which expires unless it is renewed. {@link EtcdClient#keep(java.time.Duration)} does both. */
     public LeaseGrantResponse leaseGrant(LeaseGrantRequest request) {
         return calls.write("etcdserverpb.Lease/LeaseGrant", request, LeaseGrantResponse.parser());
     }
 
-    /** Ends a lease, and deletes its keys. */
+    /** Revokes a lease and deletes its keys. */
     public LeaseRevokeResponse leaseRevoke(LeaseRevokeRequest request) {
         return calls.write("etcdserverpb.Lease/LeaseRevoke", request, LeaseRevokeResponse.parser());
     }
@@ -36,7 +39,7 @@ public final class LeaseCalls {
         return calls.read("etcdserverpb.Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.parser());
     }
 
-    /** Says how long a lease has, and on request which keys. */
+    /** Returns a lease's remaining TTL in seconds and, on request, its keys. */
     public LeaseTimeToLiveResponse leaseTimeToLive(LeaseTimeToLiveRequest request) {
         return calls.read("etcdserverpb.Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser());
     }

@@ -6,7 +6,7 @@ import io.kvorum.api.v3lockpb.UnlockRequest;
 import io.kvorum.api.v3lockpb.UnlockResponse;
 import io.kvorum.client.error.EtcdException;
 
-/** Locks that members grant. Every call throws {@link EtcdException} without an answer. Any thread. */
+/** etcd's Lock service: distributed locks held by a lease. A failed call throws {@link EtcdException}. Thread-safe. */
 public final class LockCalls {
     private final Calls calls;
 
@@ -14,12 +14,12 @@ public final class LockCalls {
         this.calls = calls;
     }
 
-    /** Waits until the lock is free, however long that takes unless the client has a limit of its own. */
+    /** Waits until the lock is acquired. There is no timeout unless {@link EtcdClient#within} sets one. */
     public LockResponse lock(LockRequest request) {
         return calls.await("v3lockpb.Lock/Lock", request, LockResponse.parser());
     }
 
-    /** Gives a lock back. */
+    /** Releases a lock. */
     public UnlockResponse unlock(UnlockRequest request) {
         return calls.change("v3lockpb.Lock/Unlock", request, UnlockResponse.parser());
     }

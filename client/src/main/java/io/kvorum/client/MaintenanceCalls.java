@@ -18,7 +18,10 @@ import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.client.error.EtcdException;
 
-/** The work of operators. Most calls concern the member that answers: choose it by {@link EtcdClient#at}. Every call throws {@link EtcdException} without an answer. Any thread. */
+/**
+ * etcd's Maintenance service. Most calls apply to the member that receives them; choose it with {@link EtcdClient#at}. A failed
+ * call throws {@link EtcdException}. Thread-safe.
+ */
 public final class MaintenanceCalls {
     private final Calls calls;
 
@@ -26,44 +29,44 @@ public final class MaintenanceCalls {
         this.calls = calls;
     }
 
-    /** Lists, raises or ends alarms. */
+    /** Lists, activates or deactivates alarms. */
     public AlarmResponse alarm(AlarmRequest request) {
         return request.getAction() == AlarmRequest.AlarmAction.GET
                 ? calls.read("etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser())
                 : calls.change("etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser());
     }
 
-    /** Says how a member is. */
+    /** Returns a member's version, database size and Raft state. */
     public StatusResponse status(StatusRequest request) {
         return calls.read("etcdserverpb.Maintenance/Status", request, StatusResponse.parser());
     }
 
-    /** Gives space back to the disk; the member may not answer meanwhile. */
+    /** Returns a member's unused storage space to the file system. The member may not respond meanwhile. */
     public DefragmentResponse defragment(DefragmentRequest request) {
         return calls.change("etcdserverpb.Maintenance/Defragment", request, DefragmentResponse.parser());
     }
 
-    /** A hash of all that a member has stored. */
+    /** Returns a hash of a member's whole storage. */
     public HashResponse hash(HashRequest request) {
         return calls.read("etcdserverpb.Maintenance/Hash", request, HashResponse.parser());
     }
 
-    /** A hash of the keys up to a revision, by which members are compared. */
+    /** Returns a hash of the keys up to a revision, for comparing members. */
     public HashKVResponse hashKV(HashKVRequest request) {
         return calls.read("etcdserverpb.Maintenance/HashKV", request, HashKVResponse.parser());
     }
 
-    /** All that a member has, as a file of etcd's, piece by piece; the last one is its SHA-256. */
+    /** Streams a backup in etcd's snapshot format. The last chunk is the SHA-256 of the others. */
     public AnswerStream<SnapshotResponse> snapshot(SnapshotRequest request) {
         return calls.stream("etcdserverpb.Maintenance/Snapshot", request, SnapshotResponse.parser());
     }
 
-    /** Makes another member the leader. Only the present one does so. */
+    /** Transfers leadership to another member. It must be sent to the current leader. */
     public MoveLeaderResponse moveLeader(MoveLeaderRequest request) {
         return calls.change("etcdserverpb.Maintenance/MoveLeader", request, MoveLeaderResponse.parser());
     }
 
-    /** Prepares the cluster for an older release. */
+    /** Validates, enables or cancels a downgrade of the cluster version. */
     public DowngradeResponse downgrade(DowngradeRequest request) {
         return calls.change("etcdserverpb.Maintenance/Downgrade", request, DowngradeResponse.parser());
     }

@@ -68,7 +68,7 @@ final class Member {
         boolean mine = false;
         try {
             mine = connecting.tryLock(patience.left(), TimeUnit.NANOSECONDS);
-            return mine ? connect(patience) : fail("no answer in time", null);
+            return mine ? connect(patience) : fail("timed out", null);
         } catch (InterruptedException interrupted) {
             throw Deadline.interrupted(interrupted);
         } finally {

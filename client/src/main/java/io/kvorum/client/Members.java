@@ -49,7 +49,7 @@ final class Members implements AutoCloseable {
                 return member;
             }
         }
-        throw new IllegalArgumentException(endpoint + " is no endpoint of this client");
+        throw new IllegalArgumentException(endpoint + " is not one of this client's endpoints");
     }
 
     /** For a call: one that has not failed a moment ago, if there is any. */

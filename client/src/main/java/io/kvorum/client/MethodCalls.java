@@ -5,8 +5,8 @@ import com.google.protobuf.Parser;
 import io.kvorum.client.http2.Deadline;
 
 /**
- * Calls by the name of their method, such as {@code etcdserverpb.KV/Range}: for programs that pass on what others ask for, and need the
- * streams as they are. Every call throws {@link io.kvorum.client.error.EtcdException} without an answer. Any thread.
+ * Calls by gRPC method name, such as {@code etcdserverpb.KV/Range}, for programs that forward requests or need the raw streams.
+ * A failed call throws {@link io.kvorum.client.error.EtcdException}. Thread-safe.
  */
 public final class MethodCalls {
     private final Calls calls;
@@ -15,7 +15,7 @@ public final class MethodCalls {
         this.calls = calls;
     }
 
-    /** A call that changes nothing, and is repeated if its answer is lost. */
+    /** Makes a read-only call, which is retried if its response is lost. */
     public <A> A read(String method, MessageLite request, Parser<A> answers) {
         return calls.read(method, request, answers);
     }
@@ -25,17 +25,17 @@ public final class MethodCalls {
         return calls.read(method, request, reader);
     }
 
-    /** A call that may change something. */
+    /** Makes a call that may change state. It is retried only if it is known to have had no effect. */
     public <A> A change(String method, MessageLite request, Parser<A> answers) {
         return calls.change(method, request, answers);
     }
 
-    /** One request, whose answers are taken one by one. */
+    /** Starts a server-streaming call. */
     public <A> AnswerStream<A> stream(String method, MessageLite request, Parser<A> answers) {
         return calls.stream(method, request, answers);
     }
 
-    /** Many requests, and answers to them. */
+    /** Starts a bidirectional streaming call. The member ends it if it loses its leader. */
     public <A> Conversation<A> converse(String method, Parser<A> answers) {
         return new Conversation<>(calls, calls.open(method, true, calls.limit(), Deadline.NEVER), answers);
     }

@@ -44,7 +44,7 @@ final class PemFiles {
             factory.init(store);
             return factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException wrong) {
-            throw unusable(authorities, "has no authorities that can be used", wrong);
+            throw unusable(authorities, "is not a valid CA bundle", wrong);
         }
     }
 
@@ -53,7 +53,7 @@ final class PemFiles {
         try {
             chain = certificates(certificate);
         } catch (GeneralSecurityException | IOException wrong) {
-            throw unusable(certificate, "has no certificate that can be used", wrong);
+            throw unusable(certificate, "is not a valid certificate file", wrong);
         }
         try {
             KeyStore store = emptyStore();
@@ -63,7 +63,7 @@ final class PemFiles {
             factory.init(store, new char[0]);
             return factory.getKeyManagers()[0];
         } catch (GeneralSecurityException | IOException | IllegalArgumentException wrong) {
-            throw unusable(key, "has no key that can be used with " + certificate, wrong);
+            throw unusable(key, "is not a valid private key for " + certificate, wrong);
         }
     }
 
@@ -86,7 +86,7 @@ final class PemFiles {
             found.add(factory.generateCertificate(new ByteArrayInputStream(encoded)));
         }
         if (found.isEmpty()) {
-            throw new IOException("no block CERTIFICATE");
+            throw new IOException("no CERTIFICATE block found");
         }
         return found;
     }
@@ -100,7 +100,7 @@ final class PemFiles {
             int body = text.indexOf("-----", at + BEGIN.length());
             int end = body < 0 ? -1 : text.indexOf("-----END ", body);
             if (end < 0) {
-                throw new IOException("a block that does not end");
+                throw new IOException("a PEM block has no END line");
             }
             if (text.substring(at, body).endsWith(label)) {
                 found.add(Base64.getMimeDecoder().decode(text.substring(body + 5, end)));
@@ -113,7 +113,7 @@ final class PemFiles {
     private static PrivateKey key(Path file, PublicKey other) throws GeneralSecurityException, IOException {
         List<byte[]> blocks = blocks(file, "PRIVATE KEY");
         if (blocks.isEmpty()) {
-            throw new IOException("no block PRIVATE KEY");
+            throw new IOException("no PRIVATE KEY block found");
         }
         byte[] encoded = blocks.get(0);
         KeyFactory factory = KeyFactory.getInstance(other.getAlgorithm());

@@ -8,8 +8,8 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a range in pages, all of the revision that the first one has shown. If that is compacted meanwhile, {@link #next} throws
- * {@code COMPACTED}. One thread.
+ * The pages of a range, all read at the revision of the first. If that revision is compacted meanwhile, {@link #next} fails with
+ * {@code COMPACTED}. Not thread-safe.
  */
 public final class RangePages implements Iterator<RangeResponse> {
     private final KvCalls kv;
@@ -19,7 +19,7 @@ public final class RangePages implements Iterator<RangeResponse> {
 
     RangePages(KvCalls kv, RangeRequest request, int rows) {
         if (rows < 1 || request.getSortOrder() == RangeRequest.SortOrder.DESCEND || request.getSortTargetValue() != 0) {
-            throw new IllegalArgumentException("pages have at least one row, and are in the order of the keys");
+            throw new IllegalArgumentException("paging needs a page size of at least 1 and ascending order by key");
         }
         this.kv = kv;
         this.request = request.toBuilder().setLimit(rows).build();
@@ -30,7 +30,7 @@ public final class RangePages implements Iterator<RangeResponse> {
         return request != null;
     }
 
-    /** The next page; the first one is there even if it is empty. */
+    /** Reads the next page. There is always a first page, even for an empty range. */
     @Override
     public RangeResponse next() {
         if (request == null) {

@@ -14,8 +14,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client speaks TLS: whom it trusts, what it shows, and by which name it knows the servers. Immutable; made from options by
- * {@code with} methods. Files are read when the client is made.
+ * A client's TLS configuration: trusted CAs, client certificate and expected server name. Immutable; each {@code with} method
+ * returns a copy. Files are read when the client is built.
  */
 public final class TlsOptions {
     private static final TlsOptions USUAL = new TlsOptions(null, null, null, "", false, null, null);
@@ -48,35 +48,38 @@ public final class TlsOptions {
         this.trustManager = trustManager;
     }
 
-    /** Trusts the authorities that Java trusts, and shows no certificate. */
+    /** Returns the defaults: the JVM's trust store and no client certificate. */
     public static TlsOptions usual() {
         return USUAL;
     }
 
-    /** Trusts the authorities in a PEM file, and no others ({@code etcdctl --cacert}). */
+    /** Trusts only the CAs in this PEM bundle ({@code etcdctl --cacert}). */
     public TlsOptions withAuthorities(Path file) {
         return new TlsOptions(file, certificate, key, serverName, unverified, keyManager, trustManager);
     }
 
-    /** Shows a certificate ({@code etcdctl --cert --key}): PEM files, the key in PKCS #8, PKCS #1 or SEC 1, without a password. */
+    /**
+     * Presents a client certificate ({@code etcdctl --cert --key}). Both files are PEM; the key is unencrypted PKCS #8, PKCS #1
+     * or SEC 1.
+     */
     public TlsOptions withCertificate(Path certificateFile, Path keyFile) {
         return new TlsOptions(authorities, certificateFile, keyFile, serverName, unverified, keyManager, trustManager);
     }
 
-    /** The name that servers' certificates must have, in place of the host of the endpoint. */
+    /** Verifies server certificates against this name instead of the endpoint's host. */
     public TlsOptions withServerName(String name) {
         return new TlsOptions(authorities, certificate, key, name, unverified, keyManager, trustManager);
     }
 
-    /** Trusts every server ({@code etcdctl --insecure-skip-tls-verify}): whoever is on the way can read and change all. */
+    /** Accepts any server certificate ({@code etcdctl --insecure-skip-tls-verify}). This allows man-in-the-middle attacks. */
     public TlsOptions withoutVerification() {
         return new TlsOptions(authorities, certificate, key, serverName, true, keyManager, trustManager);
     }
 
     /**
-     * Judges and shows certificates by objects of the caller, in place of files.
+     * Uses these key and trust managers instead of files.
      *
-     * @param shown empty to show none
+     * @param shown provides the client certificate; empty for none
      */
     public TlsOptions withManagers(Optional<? extends KeyManager> shown, TrustManager trust) {
         return new TlsOptions(authorities, certificate, key, serverName, unverified, shown.orElse(null), trust);
@@ -91,9 +94,9 @@ public final class TlsOptions {
     }
 
     /**
-     * What Java needs for a connection.
+     * Creates an {@code SSLContext} from these options.
      *
-     * @throws IllegalArgumentException if a file cannot be used; the message names it
+     * @throws IllegalArgumentException if a file is unreadable or invalid; the message names it
      */
     public SSLContext context() {
         KeyManager own =
@@ -110,7 +113,7 @@ public final class TlsOptions {
                     null);
             return context;
         } catch (GeneralSecurityException unusable) {
-            throw new IllegalArgumentException("TLS cannot be used: " + unusable.getMessage(), unusable);
+            throw new IllegalArgumentException("cannot initialize TLS: " + unusable.getMessage(), unusable);
         }
     }
 

@@ -1,14 +1,14 @@
 /**
- * One client of etcd's v3 API, for tools, tests and applications.
+ * A client for etcd's v3 API, for tools, tests and applications.
  *
- * <p>Begin at {@link io.kvorum.client.EtcdClient}. A call goes to one member; if that member fails, the client asks another one,
- * provided that nothing can happen twice by that. Watches go on at another member without a gap, leases are renewed there.
+ * <p>Start with {@link io.kvorum.client.EtcdClient}. A call goes to one member. If that member fails, the client retries on another,
+ * unless that could apply a write twice. Watches resume on another member without losing events, and leases are renewed there.
  *
- * <p>It speaks HTTP/2 itself, over plain sockets: gRPC's own library takes five times as long to start, which is most of what a command
- * line tool does. {@code http2} is the way to a member, {@code Calls} decides what is tried again, {@code Watcher} and
- * {@code LeaseKeeper} keep up what outlives a member.
+ * <p>The client implements gRPC over HTTP/2 on plain sockets, because loading grpc-java would dominate the run time of a command-line
+ * tool. Package {@code http2} is the transport, {@code Calls} decides what is retried, and {@code WatchGroup} and {@code LeaseKeeper}
+ * keep watches and leases alive across failures.
  *
- * <p>With {@code endpoint} such as {@code http://127.0.0.1:2379}:
+ * <p>With an {@code endpoint} such as {@code http://127.0.0.1:2379}:
  *
  * <pre>{@code
  * try (EtcdClient client = EtcdClient.of(endpoint)) {

@@ -24,6 +24,6 @@ final class EndpointTest {
     @Test
     void whatIsNoneIsNamed() {
         assertThatThrownBy(() -> Endpoint.of("ftp://etcd.local", false))
-                .hasMessageContaining("\"ftp://etcd.local\" is no endpoint");
+                .hasMessageContaining("\"ftp://etcd.local\" is not a valid endpoint");
     }
 }

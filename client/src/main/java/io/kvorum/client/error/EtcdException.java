@@ -7,7 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call without an answer: an error of etcd with its status and text, or the reason why no member could be asked. Immutable.
+ * A failed call: an error returned by the server, with its gRPC status and message, or the reason why no member could be
+ * reached. Immutable.
  */
 public class EtcdException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -15,45 +16,45 @@ public class EtcdException extends RuntimeException {
     private final StatusCode status;
     private final Retry retry;
 
-    /** @param text one line */
+    /** Creates an exception with a one-line message. */
     public EtcdException(StatusCode status, String text, Retry retry, @Nullable Throwable cause) {
         super(text, cause);
         this.status = status;
         this.retry = retry;
     }
 
-    /** What a server has answered. */
+    /** Creates the exception for an error that a server has returned. */
     public static EtcdException answered(StatusCode status, String text) {
         return new EtcdException(
                 status, text, ErrorCode.ofText(text).map(ErrorCode::retry).orElse(Retry.UNKNOWN_OUTCOME), null);
     }
 
-    /** No member has heard of the call. */
+    /** Creates the exception for a call that reached no member, and so is safe to retry. */
     public static EtcdException unreached(String text, @Nullable Throwable cause) {
         return new EtcdException(StatusCode.UNAVAILABLE, text, Retry.SAFE, cause);
     }
 
-    /** gRPC's status, as etcd delivers it; {@link StatusCode#UNAVAILABLE} if no member could be asked. */
+    /** Returns the gRPC status; {@link StatusCode#UNAVAILABLE} if no member could be reached. */
     public StatusCode status() {
         return status;
     }
 
-    /** etcd's own text, such as {@code etcdserver: permission denied}, or a reason in one line. */
+    /** Returns the server's message, such as {@code etcdserver: permission denied}, or the client's one-line reason. */
     public String text() {
         return String.valueOf(getMessage());
     }
 
-    /** Which of etcd's errors it is; empty for all others. */
+    /** Returns which of etcd's errors this is; empty for any other error. */
     public Optional<ErrorCode> code() {
         return ErrorCode.ofText(getMessage());
     }
 
-    /** Whether it is this error of etcd. */
+    /** Returns whether this is the given etcd error. */
     public boolean is(ErrorCode expected) {
         return expected.text().equals(getMessage());
     }
 
-    /** Whether the write may have happened, and whether it may be sent again. */
+    /** Returns whether a write may have taken effect, and whether it is safe to retry. */
     public Retry retry() {
         return retry;
     }

@@ -1,4 +1,4 @@
-/** What a call throws that has no answer. */
+/** Exceptions thrown by failed calls. */
 @NullMarked
 package io.kvorum.client.error;
 

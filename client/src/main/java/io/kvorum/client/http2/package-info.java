@@ -1,8 +1,8 @@
 /**
- * gRPC over HTTP/2 on a plain socket, as much as a client needs. It starts in a fraction of the time that gRPC's own library takes.
+ * The client side of gRPC over HTTP/2, on plain sockets. It starts in a fraction of the time that grpc-java takes.
  *
- * <p>{@link io.kvorum.client.http2.Http2Connection} is one connection with a thread that reads, {@link
- * io.kvorum.client.http2.Http2Stream} one call on it. It is a part of the client, not an interface for programs.
+ * <p>{@link io.kvorum.client.http2.Http2Connection} is one connection with its reader thread, and {@link
+ * io.kvorum.client.http2.Http2Stream} is one call on it. This package is internal to the client and may change in any release.
  */
 @NullMarked
 package io.kvorum.client.http2;

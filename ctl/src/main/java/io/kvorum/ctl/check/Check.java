@@ -37,22 +37,22 @@ public final class Check implements Action {
 
     public static Command command() {
         Check check = new Check();
-        return new Command("check", "<subcommand>", "Tries what the cluster can do")
+        return new Command("check", "<subcommand>", "Runs load tests against the cluster")
                 .has(
-                        new Command("datascale", "[options]", "Writes many keys, and shows how much memory they take")
+                        new Command("datascale", "[options]", "Writes many keys and reports the server's memory use")
                                 .with(flags("/etcdctl-check-datascale/"))
                                 .runs(check),
-                        new Command("perf", "[options]", "Writes for a minute, and shows whether the cluster keeps up")
+                        new Command("perf", "[options]", "Writes for one minute and checks throughput and latency")
                                 .with(flags("/etcdctl-check-perf/"))
                                 .runs(check));
     }
 
     private static Flag[] flags(String prefix) {
         return new Flag[] {
-            Flag.string("load", "s", "s, m, l or xl: how many keys, from how many clients"),
-            Flag.string("prefix", prefix, "how the keys begin that are written"),
-            Flag.bool("auto-compact", "forget the history afterwards"),
-            Flag.bool("auto-defrag", "give unused space back to the disk afterwards")
+            Flag.string("load", "s", "workload size: s, m, l or xl"),
+            Flag.string("prefix", prefix, "prefix of the test keys"),
+            Flag.bool("auto-compact", "compact the history after the test"),
+            Flag.bool("auto-defrag", "defragment the endpoints after the test")
         };
     }
 

@@ -19,20 +19,28 @@ import java.util.List;
 public final class MakeMirror implements Action {
     public static Command command() {
         return new Command(
-                        "make-mirror", "[options] <destination>", "Copies keys to another cluster, and their changes")
+                        "make-mirror",
+                        "[options] <destination>",
+                        "Copies keys to another cluster and keeps them in sync")
                 .with(
-                        Flag.string("prefix", "only keys that begin so"),
-                        Flag.number("rev", "without a copy: changes from this revision on"),
-                        new Flag("max-txn-ops", '\0', Kind.UINT, "128", "most changes in a transaction", false),
-                        Flag.string("dest-prefix", "how the keys begin there instead"),
-                        Flag.bool("no-dest-prefix", "cut the prefix off"),
-                        Flag.string("dest-cert", "as --cert, for the destination"),
-                        Flag.string("dest-key", "as --key, for the destination"),
-                        Flag.string("dest-cacert", "as --cacert, for the destination"),
-                        Flag.bool("dest-insecure-transport", "as --insecure-transport, for the destination")
+                        Flag.string("prefix", "mirror only keys with this prefix"),
+                        Flag.number("rev", "skip the initial copy and mirror changes from this revision"),
+                        new Flag(
+                                "max-txn-ops",
+                                '\0',
+                                Kind.UINT,
+                                "128",
+                                "maximum number of operations per transaction",
+                                false),
+                        Flag.string("dest-prefix", "replace the prefix with this one at the destination"),
+                        Flag.bool("no-dest-prefix", "remove the prefix at the destination"),
+                        Flag.string("dest-cert", "like --cert, for the destination"),
+                        Flag.string("dest-key", "like --key, for the destination"),
+                        Flag.string("dest-cacert", "like --cacert, for the destination"),
+                        Flag.bool("dest-insecure-transport", "like --insecure-transport, for the destination")
                                 .initially("true"),
-                        Flag.string("dest-user", "as --user, for the destination"),
-                        Flag.string("dest-password", "as --password, for the destination"))
+                        Flag.string("dest-user", "like --user, for the destination"),
+                        Flag.string("dest-password", "like --password, for the destination"))
                 .runs(new MakeMirror());
     }
 

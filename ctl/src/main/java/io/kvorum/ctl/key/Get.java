@@ -21,28 +21,24 @@ import java.util.Locale;
 /** Reads keys (T80–T96). */
 public final class Get implements Action {
     public static Command command() {
-        return new Command("get", "[options] <key> [range_end]", "Shows a key, or the keys of a range")
-                .describe(
-                        "Shows a key and its value, or those of all keys from <key> up to the one before [range_end].")
+        return new Command("get", "[options] <key> [range_end]", "Gets a key or a range of keys")
+                .describe("Prints a key and its value, or all keys from <key> up to but excluding [range_end].")
                 .with(
-                        Flag.string(
-                                "consistency",
-                                "l",
-                                "l: what the majority has now; s: what this server has, without asking others"),
-                        Flag.string("order", "ASCEND or DESCEND"),
-                        Flag.string("sort-by", "CREATE, KEY, MODIFY, VALUE or VERSION"),
-                        Flag.number("limit", "show at most so many keys"),
-                        Flag.bool("prefix", "all keys that begin with <key>"),
-                        Flag.bool("from-key", "all keys from <key> to the last"),
-                        Flag.number("rev", "as it was at this revision"),
-                        Flag.bool("keys-only", "without values"),
-                        Flag.bool("count-only", "only how many keys there are; with --write-out=fields"),
-                        Flag.bool("print-value-only", "without keys; with --write-out=simple"),
-                        Flag.number("min-create-rev", "created at this revision or later"),
-                        Flag.number("max-create-rev", "created at this revision or earlier"),
-                        Flag.number("min-mod-rev", "last changed at this revision or later"),
-                        Flag.number("max-mod-rev", "last changed at this revision or earlier"),
-                        Flag.bool("stream", "let the server send the answer in parts"))
+                        Flag.string("consistency", "l", "l for linearizable; s for serializable, which may be stale"),
+                        Flag.string("order", "sort order: ASCEND or DESCEND"),
+                        Flag.string("sort-by", "sort field: CREATE, KEY, MODIFY, VALUE or VERSION"),
+                        Flag.number("limit", "maximum number of keys"),
+                        Flag.bool("prefix", "get all keys with the prefix <key>"),
+                        Flag.bool("from-key", "get all keys greater than or equal to <key>"),
+                        Flag.number("rev", "read at this revision"),
+                        Flag.bool("keys-only", "print keys without values"),
+                        Flag.bool("count-only", "print only the number of keys; requires --write-out=fields"),
+                        Flag.bool("print-value-only", "print values without keys; requires --write-out=simple"),
+                        Flag.number("min-create-rev", "only keys created at or after this revision"),
+                        Flag.number("max-create-rev", "only keys created at or before this revision"),
+                        Flag.number("min-mod-rev", "only keys last modified at or after this revision"),
+                        Flag.number("max-mod-rev", "only keys last modified at or before this revision"),
+                        Flag.bool("stream", "receive the response in chunks (RangeStream)"))
                 .runs(new Get());
     }
 

@@ -20,20 +20,21 @@ public final class Watch implements Action {
         return new Command(
                         "watch",
                         "[options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]",
-                        "Shows changes of keys as they happen")
+                        "Watches keys and prints their events")
                 .describe("""
-                          Shows each change of a key, or of the keys from <key> up to the one before [range_end].
+                          Prints each event of a key, or of the keys from <key> up to but excluding [range_end].
+                          After a lost connection, the watch resumes without missing events.
 
-                          After --, a program that runs for each change. It finds the change in the variables
+                          A command after -- runs for each event, with the environment variables
                           ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY, ETCD_WATCH_VALUE and ETCD_WATCH_REVISION.\
                           """)
                 .with(
-                        Flag.bool("interactive", "read watches from standard input, one a line")
+                        Flag.bool("interactive", "read watch requests from standard input, one per line")
                                 .letter('i'),
-                        Flag.bool("prefix", "all keys that begin with <key>"),
-                        Flag.number("rev", "begin with the changes of this revision"),
-                        Flag.bool("prev-kv", "show what the key was before"),
-                        Flag.bool("progress-notify", "tell from time to time up to which revision all was shown"))
+                        Flag.bool("prefix", "watch all keys with the prefix <key>"),
+                        Flag.number("rev", "start at this revision"),
+                        Flag.bool("prev-kv", "also print the previous key and value"),
+                        Flag.bool("progress-notify", "print periodic progress notifications"))
                 .runs(new Watch());
     }
 

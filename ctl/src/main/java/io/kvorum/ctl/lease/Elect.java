@@ -28,8 +28,8 @@ public final class Elect implements Action {
     private static final long SECONDS = 60;
 
     public static Command command() {
-        return new Command("elect", "<election-name> [proposal]", "Stands for election, or shows who is elected")
-                .with(Flag.bool("listen", "show who is elected, now and after each change")
+        return new Command("elect", "<election-name> [proposal]", "Campaigns in a leader election, or observes it")
+                .with(Flag.bool("listen", "print the current leader and every change")
                         .letter('l'))
                 .runs(new Elect());
     }

@@ -25,16 +25,16 @@ import io.kvorum.ctl.text.Numbers;
 public final class Lease implements Action {
     public static Command command() {
         Lease lease = new Lease();
-        return new Command("lease", "<subcommand>", "Leases, with which keys end")
+        return new Command("lease", "<subcommand>", "Manages leases; keys expire with their lease")
                 .has(
-                        new Command("grant", "<ttl>", "Makes a lease of so many seconds").runs(lease),
-                        new Command("keep-alive", "[options] <leaseID>", "Renews a lease again and again")
-                                .with(Flag.bool("once", "renew it once"))
+                        new Command("grant", "<ttl>", "Grants a lease with a TTL in seconds").runs(lease),
+                        new Command("keep-alive", "[options] <leaseID>", "Renews a lease until interrupted")
+                                .with(Flag.bool("once", "renew once and exit"))
                                 .runs(new KeepAlive()),
                         new Command("list", "", "Lists all leases").runs(lease),
-                        new Command("revoke", "<leaseID>", "Ends a lease, and its keys with it").runs(lease),
-                        new Command("timetolive", "<leaseID> [options]", "Shows what is left of a lease")
-                                .with(Flag.bool("keys", "show its keys, too"))
+                        new Command("revoke", "<leaseID>", "Revokes a lease and deletes its keys").runs(lease),
+                        new Command("timetolive", "<leaseID> [options]", "Prints the remaining TTL of a lease")
+                                .with(Flag.bool("keys", "also print the attached keys"))
                                 .runs(lease));
     }
 

@@ -21,12 +21,14 @@ public final class Lock implements Action {
     private static final long WHERE_NONE_IS_GIVEN = 60;
 
     public static Command command() {
-        return new Command("lock", "<lockname> [exec-command arg1 arg2 ...]", "Takes a lock, and holds it")
+        return new Command("lock", "<lockname> [exec-command arg1 arg2 ...]", "Acquires a distributed lock")
                 .describe(
-                        "Waits for a lock, shows its key, and holds it until Ctrl-C. With a program, holds it while that runs;"
-                                + "\nthe program finds the key in ETCD_LOCK_KEY, and a number that grows with each holder in"
-                                + " ETCD_LOCK_REV.")
-                .with(Flag.number("ttl", "seconds after which the lock is free if this program dies")
+                        "Waits for a lock, prints its key, and holds it until interrupted. With a command, holds the lock while"
+                                + "\nthe command runs. The command gets the key in ETCD_LOCK_KEY, and in ETCD_LOCK_REV a revision that"
+                                + "\nincreases with each holder.")
+                .with(Flag.number(
+                                "ttl",
+                                "TTL of the lock's lease in seconds; a crashed holder loses the lock after this time")
                         .initially("10"))
                 .runs(new Lock());
     }

@@ -32,7 +32,7 @@ final class Watches {
         if (!number.isEmpty()) {
             ended.removeIf(known -> !number.equals(known.toString()));
             if (ended.isEmpty()) {
-                return "no watch has the number " + number + "; there are\n" + text();
+                return "there is no watch " + number + "; running watches:\n" + text();
             }
         }
         for (int one : ended) {

@@ -133,7 +133,7 @@ class ClientTlsTest {
         assertThatThrownBy(() -> EtcdClient.to(List.of(endpoint))
                         .tls(known.withCertificate(certificate, certificate))
                         .build())
-                .hasMessageContaining("no block PRIVATE KEY");
+                .hasMessageContaining("no PRIVATE KEY block found");
     }
 
     /** As OpenSSL wrote keys before PKCS #8. */

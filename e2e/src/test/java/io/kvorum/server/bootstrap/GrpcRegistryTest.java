@@ -82,7 +82,7 @@ final class GrpcRegistryTest {
         assertThatThrownBy(
                         () -> new GrpcRegistry(Settings.of("--discovery-endpoints=ftp://there", "--discovery-token=t")))
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("--discovery-endpoints: \"ftp://there\" is no endpoint");
+                .hasMessageContaining("--discovery-endpoints: \"ftp://there\" is not a valid endpoint");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kvorum.client;
 import com.google.protobuf.Parser;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.client.Calls.OpenStream;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import com.google.protobuf.Parser;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Connection;
@@ -33,6 +34,23 @@ final class Calls implements AutoCloseable {
 
     private final @Nullable Member only;
     private final @Nullable String id;
+
+    /** What may happen if a call is made twice. */
+    private enum Repeat {
+        /** Nothing: it changes nothing, or the same to the same. */
+        ALWAYS,
+        /** A second change, unless the call has an id and the members remember it. */
+        WITH_ID,
+        /** A second change. */
+        NEVER
+    }
+
+    /**
+     * A streaming call, with what is needed to recover from its failure.
+     *
+     * @param token the authentication token that it was opened with; empty for none
+     */
+    record OpenStream(Http2Stream stream, Member member, String token) {}
 
     Calls(Members members, Settings settings) {
         this(members, settings, new Login(settings), new RequestIds(), null, null, null);

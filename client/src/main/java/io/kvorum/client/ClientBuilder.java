@@ -1,5 +1,9 @@
 package io.kvorum.client;
 
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.RuntimeVersion;
+import io.kvorum.api.etcdserverpb.ResponseHeader;
+import java.security.CodeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +26,7 @@ public final class ClientBuilder {
     private int largestAnswer = 1 << 30;
 
     ClientBuilder(List<String> endpoints) {
-        ProtobufRuntime.check();
+        checkProtobuf();
         this.endpoints.addAll(endpoints);
     }
 
@@ -138,6 +142,24 @@ public final class ClientBuilder {
                 requestIds,
                 largestAnswer);
         return new EtcdClient(new Calls(new Members(settings), settings));
+    }
+
+    /** An application's dependency management may select a protobuf-java that is older than the generated messages. */
+    private static void checkProtobuf() {
+        try {
+            // Every call loads this class anyway.
+            var unused = ResponseHeader.getDefaultInstance();
+        } catch (LinkageError incompatible) {
+            // Compile-time constants: the version of this build, without a class that an older runtime lacks.
+            String builtWith = RuntimeVersion.MAJOR + "." + RuntimeVersion.MINOR + "." + RuntimeVersion.PATCH;
+            CodeSource source = MessageLite.class.getProtectionDomain().getCodeSource();
+            throw new IllegalStateException(
+                    "kvorum-client cannot load its messages with the protobuf-java on the class path"
+                            + (source == null ? "" : " (" + source.getLocation() + ")")
+                            + ". Set the version of com.google.protobuf:protobuf-java to " + builtWith
+                            + " or a later 4.x in your build's dependency management",
+                    incompatible);
+        }
     }
 
     private static Duration notNegative(Duration time) {

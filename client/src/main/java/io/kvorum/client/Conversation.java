@@ -2,6 +2,7 @@ package io.kvorum.client;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.kvorum.client.Calls.OpenStream;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.kvorum.client;
 
 import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.http2.FileSocket;
 import io.kvorum.client.http2.Http2Connection;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
+import io.kvorum.client.Calls.OpenStream;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;

@@ -5,6 +5,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchResponse;
+import io.kvorum.client.Calls.OpenStream;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.WireFormat;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.mvccpb.KeyValue;
-import io.kvorum.client.ResponseReader;
+import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.ctl.cli.Failure;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -6,7 +6,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.AnswerStream;
 import io.kvorum.client.EtcdClient;
-import io.kvorum.client.ResponseReader;
+import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
 import java.util.Optional;

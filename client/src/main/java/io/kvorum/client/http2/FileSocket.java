@@ -1,4 +1,4 @@
-package io.kvorum.client;
+package io.kvorum.client.http2;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,10 +10,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /** A socket in the file system, in the form that Java's TLS takes. It has no timeouts: whoever listens there is on this machine. */
-final class FileSocket extends Socket {
+public final class FileSocket extends Socket {
     private final SocketChannel channel;
 
-    FileSocket(Path path) throws IOException {
+    public FileSocket(Path path) throws IOException {
         channel = SocketChannel.open(UnixDomainSocketAddress.of(path));
     }
 

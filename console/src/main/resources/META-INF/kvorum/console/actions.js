@@ -27,12 +27,12 @@ export async function moveLeader(others) {
     );
     const done = await ask({
         title: 'Move the leader?',
-        text: 'Writes wait for a moment.',
+        text: 'Writes pause briefly during the transfer.',
         fields: [field('To', select)],
         action: 'Move',
         run: () => administer('maintenance/transfer-leadership', {targetID: select.value}),
     });
-    done && say(`${others.find(member => member.ID === select.value).name} leads now.`);
+    done && say(`${others.find(member => member.ID === select.value).name} is now the leader.`);
 }
 
 /** @param {string} revision the present one */
@@ -40,8 +40,8 @@ export async function compact(revision) {
     const done = await ask({
         title: 'Compact the history?',
         text:
-            `All members forget values that were overwritten or deleted before revision ${BigInt(revision).toLocaleString('en')}.` +
-            ' Keys keep their present value. Defragment afterwards to give the space back to the disk.',
+            `All members discard values that were overwritten or deleted before revision ${BigInt(revision).toLocaleString('en')}.` +
+            ' Keys keep their current value. Defragment afterwards to free the disk space.',
         action: 'Compact',
         danger: true,
         run: () => administer('kv/compaction', {revision, physical: true}),
@@ -53,7 +53,7 @@ export async function compact(revision) {
 export async function defragment(name) {
     const done = await ask({
         title: `Defragment ${name}?`,
-        text: 'This gives free space back to the disk. The member may answer slowly meanwhile.',
+        text: 'This returns unused space to the file system. The member may respond slowly meanwhile.',
         action: 'Defragment',
         run: () => administer('maintenance/defragment'),
     });
@@ -64,7 +64,7 @@ export async function defragment(name) {
 export async function disarm(alarm, name) {
     const done = await ask({
         title: `Disarm the alarm ${alarm.alarm}?`,
-        text: `It is raised again if ${name} still has its reason.`,
+        text: `It is raised again if its cause persists on ${name}.`,
         action: 'Disarm',
         run: () =>
             administer('maintenance/alarm', {action: 'DEACTIVATE', memberID: alarm.memberID, alarm: alarm.alarm}),

@@ -75,10 +75,10 @@ export async function post(path, request) {
     try {
         message = JSON.parse(text);
     } catch {
-        throw new CallError(text.trim() || `The server answered ${answer.status}.`, null);
+        throw new CallError(text.trim() || `The server responded with HTTP ${answer.status}.`, null);
     }
     if (!answer.ok) {
-        throw new CallError(message.message ?? message.error ?? `The server answered ${answer.status}.`, message.code);
+        throw new CallError(message.message ?? message.error ?? `The server responded with HTTP ${answer.status}.`, message.code);
     }
     return message;
 }
@@ -88,7 +88,7 @@ export async function get(path, options = {}) {
     try {
         return await fetch(new URL(path, BASE), {signal: AbortSignal.timeout(LIMIT_MILLISECONDS), ...options});
     } catch {
-        throw new CallError('This member does not answer.', Code.UNAVAILABLE);
+        throw new CallError('This member does not respond.', Code.UNAVAILABLE);
     }
 }
 
@@ -103,21 +103,21 @@ export function connect(path) {
 const ADVICE = [
     [
         /CommonName of client/,
-        'With users switched on, the gateway refuses client certificates that name a user. Open the console at an' +
+        'With authentication enabled, the gateway rejects client certificates that name a user. Open the console at an' +
             ' address without client certificates (--listen-client-http-urls), or with a certificate that has no common name.',
     ],
-    [/permission denied/, 'The user lacks the right to do this. Log in as another one, or have a role grant it.'],
-    [/not answer/, 'See whether it runs.'],
-    [/not leader/, 'Another member leads now: open its console.'],
+    [/permission denied/, 'Log in as another user, or grant this user a role with the permission.'],
+    [/not respond/, 'Check that it is running.'],
+    [/not leader/, 'Another member is now the leader: open its console.'],
     [
         /no leader|request timed out|connection/,
-        'Most members must run and reach one another. See whether they do, then try again.',
+        'Check that a majority of the members are running and can reach one another, then retry.',
     ],
-    [/database space exceeded/, 'Compact old revisions, defragment, then disarm the alarm on the page Cluster.'],
-    [/learner/, 'This member is a learner, which answers few calls. Open the console of another member.'],
-    [/revision has been compacted/, 'This revision exists no more.'],
-    [/Not Found|404/, 'The JSON gateway is off. Start the member with --enable-grpc-gateway.'],
-    [/request is too large/, 'The member was started with a smaller --max-request-bytes.'],
+    [/database space exceeded/, 'Compact old revisions, defragment, then disarm the alarm on the Cluster page.'],
+    [/learner/, 'This member is a learner, which serves only a few kinds of request. Open the console of another member.'],
+    [/revision has been compacted/, 'This revision no longer exists.'],
+    [/Not Found|404/, 'The JSON gateway is disabled. Start the member with --enable-grpc-gateway.'],
+    [/request is too large/, 'The request exceeds the --max-request-bytes of this member.'],
 ];
 
 export const adviceFor = error => ADVICE.find(([pattern]) => pattern.test(error.message))?.[1] ?? '';

@@ -63,7 +63,7 @@ async function login() {
     const password = element('input', {type: 'password', autocomplete: 'current-password'});
     return ask({
         title: 'Log in',
-        text: 'This server has users. The login ends when you leave or reload the page.',
+        text: 'Authentication is enabled. You are logged out when you leave or reload the page.',
         action: 'Log in',
         fields: [field('Name', who), field('Password', password)],
         run: async () => {

@@ -13,8 +13,8 @@ const READ_MILLISECONDS = 2000;
 const READINGS = 300;
 
 const ALARMS = {
-    NOSPACE: 'The database has reached its quota, so writes are refused. Compact, defragment, then disarm.',
-    CORRUPT: 'Members have different data. See the page on recovery before you disarm.',
+    NOSPACE: 'The database has reached its quota, so writes are rejected. Compact, defragment, then disarm.',
+    CORRUPT: 'Members have different data. Read docs/recovery.md before you disarm the alarm.',
 };
 
 const milliseconds = value => `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`;
@@ -149,13 +149,13 @@ export function clusterPage() {
                 figure(
                     'Database',
                     size(status.dbSize ?? 0),
-                    `${size(status.dbSizeInUse ?? 0)} in use, at most ${size(status.dbSizeQuota ?? 0)}`,
+                    `${size(status.dbSizeInUse ?? 0)} in use, quota ${size(status.dbSizeQuota ?? 0)}`,
                     element('meter', {
                         min: 0,
                         max: status.dbSizeQuota,
                         high: 0.8 * status.dbSizeQuota,
                         value: status.dbSize ?? 0,
-                        'aria-label': 'Part of the quota',
+                        'aria-label': 'Quota usage',
                     }),
                 ),
                 figure('API version', status.version, `cluster ${hexId(status.header.cluster_id)}`),
@@ -203,7 +203,7 @@ export function clusterPage() {
                             'span',
                             {},
                             member.name || element('span.quiet', {}, 'not started'),
-                            member.ID === own && element('small.tag', {}, 'this one'),
+                            member.ID === own && element('small.tag', {}, 'this member'),
                         ),
                         !reachable(member)
                             ? element('span.removed', {}, 'Not reachable')
@@ -223,8 +223,8 @@ export function clusterPage() {
                     element(
                         'p.quiet',
                         {},
-                        'See whether a member that is not reachable runs, and what its log says.' +
-                            ' If its data is lost or damaged, replace it: the page on recovery has the commands.',
+                        'Check that the unreachable member is running, and read its log.' +
+                            ' If its data is lost or damaged, replace it: docs/recovery.md has the commands.',
                     ),
                 !leads && leader && element('p.quiet', {}, 'To move the leader, open ', consolesOf([leader]), '.'),
             ),

@@ -50,7 +50,7 @@ class Typed {
         }
         const fault = this.json ? faultIn(text) : null;
         if (fault) {
-            throw new Error(`This is no JSON any more: ${fault}`);
+            throw new Error(`The value is no longer valid JSON: ${fault}`);
         }
         return fromText(this.oneLine ? compact(text) : this.carriage ? text.replaceAll('\n', '\r\n') : text);
     }
@@ -133,9 +133,9 @@ function conflict(mine, row, overwrite, discard) {
         'div.conflict',
         {role: 'alert'},
         element('strong', {}, `This key was changed in revision ${row.mod_revision} while you edited it.`),
-        element('p', {}, 'Nothing is saved yet. What your text would change there:'),
+        element('p', {}, 'Nothing has been saved. Your text would make these changes:'),
         differenceView(written(theirs, form), written(mine, form)),
-        element('div.tools', {}, button('Save my text over it', overwrite), button('Discard my text', discard)),
+        element('div.tools', {}, button('Overwrite with my text', overwrite), button('Discard my text', discard)),
     );
 }
 
@@ -156,9 +156,9 @@ export async function createKey(near, name = near.replace(/[^/]*$/, '')) {
         action: 'Create',
         wide: true,
         fields: [
-            field('Key', keyInput, 'Bytes that no keyboard has: \\x00. A backslash: \\\\'),
+            field('Key', keyInput, 'Write non-printable bytes as \\x00, and a backslash as \\\\'),
             field('Value', value),
-            field('Expires after seconds', seconds),
+            field('TTL in seconds', seconds),
         ],
         run: async () => {
             key = read(keyInput.value);
@@ -172,7 +172,7 @@ export async function createKey(near, name = near.replace(/[^/]*$/, '')) {
                 }
             }
             if (!created) {
-                throw new Error('This key exists already. Open it to change it.');
+                throw new Error('This key already exists. Open it to change it.');
             }
         },
     });

@@ -93,7 +93,7 @@ export class HistoryList {
             });
             replace(
                 this.foot,
-                element('span.quiet', {}, changes.length ? 'Nothing older is left.' : 'No earlier value is left.'),
+                element('span.quiet', {}, changes.length ? 'No older values remain.' : 'No earlier values remain.'),
             );
         } catch (error) {
             replace(

@@ -64,7 +64,7 @@ export class KeyPage {
                 this.body,
                 empty(
                     'This key does not exist',
-                    'It was deleted, has expired, or was never there.',
+                    'It was deleted, has expired, or never existed.',
                     button(
                         'Create it',
                         () => createKey(this.key, this.key).then(key => key !== null && this.refresh()),
@@ -169,7 +169,7 @@ export class KeyPage {
                     success: [{request_delete_range: {key}}],
                 });
                 if (!answer.succeeded) {
-                    throw new Error('The key has changed since you opened it. Look at it again before you delete it.');
+                    throw new Error('The key has changed since you opened it. Review it before you delete it.');
                 }
             },
         });

@@ -32,7 +32,7 @@ export function keysPage(key) {
         'select',
         {
             'aria-label': 'Separator',
-            title: 'Separator of names',
+            title: 'Key separator',
             change: () => {
                 separator = select.value;
                 tree.separator = separator;
@@ -82,8 +82,8 @@ export function keysPage(key) {
                 any
                     ? null
                     : tree.ranges.length
-                      ? empty('No keys yet', 'Keys that programs write appear here.')
-                      : empty('Nothing to read', 'No role of this user allows it to read keys.'),
+                      ? empty('No keys yet', 'Keys that clients write appear here.')
+                      : empty('No readable keys', 'This user has no role with read permission.'),
             );
             if (shown !== null) {
                 await tree.reveal(shown);
@@ -125,13 +125,13 @@ export function keysPage(key) {
                 goal.searched = before + part.searched;
                 rows.append(...part.found.slice(0, FOUND_MAX - rows.childElementCount).map(result));
                 if (rows.childElementCount === FOUND_MAX) {
-                    say('More is not shown.');
+                    say('Further matches are not shown.');
                     return;
                 }
                 next = part.next;
                 say('Searching…');
             }
-            say(next !== null && button('Search on', () => hunt({...goal, from: next})));
+            say(next !== null && button('Continue searching', () => hunt({...goal, from: next})));
         } catch (error) {
             replace(
                 state,
@@ -161,7 +161,7 @@ export function keysPage(key) {
                     : row.removeAttribute('aria-current'),
             );
         if (next === null) {
-            replace(detail, empty('Choose a key', 'Its value, its history and who may read it appear here.'));
+            replace(detail, empty('Choose a key', 'Its value, history and permissions appear here.'));
         } else {
             view = new KeyPage(next, exists => (exists ? open() : tree.remove(next)));
             replace(detail, view.node);

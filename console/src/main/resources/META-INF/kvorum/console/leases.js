@@ -35,7 +35,7 @@ export function leasesPage(chosen) {
         try {
             const ids = chosen ? [chosen] : ((await call('lease/leases')).leases ?? []).map(lease => lease.ID);
             if (!ids.length) {
-                replace(body, empty('No leases', 'A key that is put with a lease goes when the lease ends.'));
+                replace(body, empty('No leases', 'A key that is attached to a lease is deleted when the lease expires.'));
                 return;
             }
             const rows = table(['Lease', 'Time left', 'Granted', 'Keys', ''], []);

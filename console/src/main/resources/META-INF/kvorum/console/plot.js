@@ -32,7 +32,7 @@ export class Plot {
         const last = this.values.at(-1) ?? null;
         const top = Math.max(...this.values.map(value => value ?? 0), 0);
         this.number.textContent = last === null ? '–' : this.write(last);
-        this.most.textContent = top ? `at most ${this.write(top)}` : '';
+        this.most.textContent = top ? `max ${this.write(top)}` : '';
         const places = Math.max(Math.min(this.length, 30), this.values.length);
         const step = WIDTH / (places - 1);
         const start = places - this.values.length;

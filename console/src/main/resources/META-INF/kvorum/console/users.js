@@ -37,8 +37,8 @@ export function usersPage(key) {
                 roles.length
                     ? section(
                           'Roles',
-                          ['Role', 'May'],
-                          roles.map(role => [role.name, role.name === 'root' ? 'do everything' : rights(role)]),
+                          ['Role', 'Permissions'],
+                          roles.map(role => [role.name, role.name === 'root' ? 'all' : rights(role)]),
                       )
                     : null,
             );
@@ -52,17 +52,17 @@ const quiet = text => element('span.quiet', {}, text);
 
 const off = some =>
     empty(
-        some ? 'Users are switched off' : 'No users',
-        'Everyone who reaches this port may read and write everything.',
+        some ? 'Authentication is disabled' : 'No users',
+        'Any client that can reach this port can read and write all keys.',
         element(
             'p',
             {},
-            'To change that: ',
+            'To enable authentication: ',
             element('code', {}, some ? 'kvorumctl auth enable' : 'kvorumctl user add root && kvorumctl auth enable'),
         ),
     );
 
-const onlyOwn = () => element('p.quiet', {}, 'Only users with the role root see the others.');
+const onlyOwn = () => element('p.quiet', {}, 'Only users with the role root can see other users.');
 
 /** All users and roles, or the own ones of a user who may not see more. */
 async function everyone() {
@@ -117,7 +117,7 @@ function rights(role) {
         ? role.permissions.map(({right, from, to}) =>
               element('span.line', {}, RIGHTS[right], ' ', element('code', {}, range(from, to))),
           )
-        : quiet('do nothing');
+        : quiet('none');
 }
 
 /** Such as "app/…" for a prefix. */
@@ -126,7 +126,7 @@ function range(from, to) {
         return show(from);
     }
     if (to === '\0') {
-        return from === '' || from === '\0' ? 'all keys' : `${show(from)} and all behind it`;
+        return from === '' || from === '\0' ? 'all keys' : `${show(from)} and all keys after it`;
     }
     return to === endOf(from) ? `${show(from)}…` : `${show(from)} to ${show(to)}`;
 }
@@ -164,9 +164,9 @@ function readers(key, users, roles, on) {
         });
         replace(
             answer,
-            on ? null : element('p.quiet', {}, 'Everyone can, as long as users are switched off. With them on:'),
+            on ? null : element('p.quiet', {}, 'Every client can, because authentication is disabled. With authentication enabled:'),
             rows.length
-                ? table(['User', 'May', 'By role'], rows)
+                ? table(['User', 'Permissions', 'Granted by role'], rows)
                 : element('p.quiet', {}, 'No user can read this key.'),
         );
     }

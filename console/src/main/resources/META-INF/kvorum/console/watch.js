@@ -74,7 +74,7 @@ export function watchPage(prefix) {
                 ? null
                 : running
                   ? empty('Waiting for changes', 'Each put and delete appears here as it happens.')
-                  : empty('See changes as they happen', 'Name a prefix, or leave the field empty to watch all keys.'),
+                  : empty('See changes as they happen', 'Enter a prefix, or leave the field empty to watch all keys.'),
         );
     }
 

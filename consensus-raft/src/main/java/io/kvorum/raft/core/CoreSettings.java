@@ -23,7 +23,7 @@ public record CoreSettings(
         long cacheBytesMax) {
     public CoreSettings {
         if (electionTicks < 2) {
-            throw new IllegalArgumentException("an election timeout is at least two ticks, not " + electionTicks);
+            throw new IllegalArgumentException("the election timeout must be at least two ticks, not " + electionTicks);
         }
     }
 

@@ -235,7 +235,7 @@ final class Follower extends Role {
         if (!isLeader(from)) {
             if (member.isLed()
                     || member.leader().isPresent() && member.newcomers().isVisitor(from)) {
-                throw new ImplausibleMessageException("a second leader in term " + member.term() + ", beside "
+                throw new ImplausibleMessageException("a second leader in term " + member.term() + ", besides "
                         + member.leader().get());
             }
             member.setLeader(Optional.of(from));

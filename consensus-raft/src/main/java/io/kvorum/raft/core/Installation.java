@@ -65,7 +65,7 @@ final class Installation {
 
     void end() {
         if (phase != Phase.INSTALLING) {
-            throw new IllegalStateException("a snapshot was taken over that nobody asked for");
+            throw new IllegalStateException("installed a snapshot that was not requested");
         }
         phase = Phase.INSTALLED;
     }

@@ -170,10 +170,11 @@ final class Leader extends Role {
         // that do not overlap. Whoever stores a change must store with it that the one before is committed, which the
         // leader can tell only when it has stored that itself.
         if (member.log().hasOpenMembership() || member.tellableCommit() < member.membershipIndex()) {
-            return Optional.of(new ProposalFailure.Dropped("another change of membership is under way"));
+            return Optional.of(new ProposalFailure.Dropped("another membership change is in progress"));
         }
         if (!hasCommittedInTerm()) {
-            return Optional.of(new ProposalFailure.Dropped("the leader is new and has committed nothing yet"));
+            return Optional.of(
+                    new ProposalFailure.Dropped("the new leader has not committed an entry in its term yet"));
         }
         Optional<String> refusal = MembershipTransition.refusal(member.membership(), change);
         if (refusal.isPresent()) {
@@ -187,7 +188,7 @@ final class Leader extends Role {
     @Override
     Optional<ProposalFailure> transferLeadership(MemberId to) {
         if (!member.majority().contains(to)) {
-            return Optional.of(new ProposalFailure.Dropped("member " + to + " has no vote"));
+            return Optional.of(new ProposalFailure.Dropped("member " + to + " is not a voting member"));
         }
         if (to.equals(member.self())) {
             return Optional.empty();
@@ -319,8 +320,8 @@ final class Leader extends Role {
             return;
         }
         if (response.round() > replication.round()) {
-            throw new ImplausibleMessageException("an answer to round " + response.round()
-                    + " of heartbeats, but the last is " + replication.round());
+            throw new ImplausibleMessageException("a response to heartbeat round " + response.round()
+                    + ", but the latest round is " + replication.round());
         }
         progress.noteActivity();
         progress.noteRound(response.round());
@@ -348,13 +349,13 @@ final class Leader extends Role {
 
     private void requireInLog(long index) {
         if (index > member.log().lastIndex()) {
-            throw new ImplausibleMessageException("an answer about entry " + index + ", but the log ends at "
+            throw new ImplausibleMessageException("a response about entry " + index + ", but the log ends at "
                     + member.log().lastIndex());
         }
     }
 
     private ImplausibleMessageException twoLeaders(MemberId from) {
         return new ImplausibleMessageException(
-                "member " + from + " leads term " + member.term() + ", which this member leads");
+                "member " + from + " claims to be the leader of term " + member.term() + ", but this member is");
     }
 }

@@ -87,7 +87,7 @@ public final class RaftCore implements Transitions {
     /** Input, before {@link #start}: this is a founding member, whose log begins with the members, alike on all of them. */
     public void bootstrap(Membership founders) {
         if (member.log().lastIndex() != 0) {
-            throw new IllegalStateException("a founding member begins with an empty log");
+            throw new IllegalStateException("a member of a new cluster must start with an empty log");
         }
         if (member.term() == 0) {
             member.enterTerm(1);
@@ -108,7 +108,7 @@ public final class RaftCore implements Transitions {
                 .map(self -> new Member(self.id(), self.peerUrls(), false))
                 .toList();
         if (remaining.isEmpty()) {
-            throw new IllegalStateException("member " + member.self() + " does not belong to its cluster any more");
+            throw new IllegalStateException("member " + member.self() + " is no longer in its cluster");
         }
         List<MemberId> removed = new ArrayList<>(before.removed());
         before.members().stream()

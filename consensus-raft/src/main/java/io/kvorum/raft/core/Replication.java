@@ -260,7 +260,8 @@ final class Replication {
     private void sendEntries(MemberId follower, Progress progress, List<LogEntry> entries) {
         long previous = progress.next() - 1;
         if (member.log().termAt(previous) == TermRuns.UNKNOWN) {
-            throw new IllegalStateException("the log no longer knows entry " + previous + " for member " + follower);
+            throw new IllegalStateException(
+                    "the log no longer contains entry " + previous + ", which member " + follower + " needs");
         }
         long commit = tellableCommit(follower);
         member.outbox()

@@ -39,7 +39,8 @@ final class TermReach {
             return heard;
         }
         if (distance > LEAP_MAX && member.isLed()) {
-            throw new ImplausibleMessageException("term " + heard + " is out of reach from " + member.term());
+            throw new ImplausibleMessageException(
+                    "term " + heard + " is implausibly far ahead of the current term " + member.term());
         }
         if (pause > 0) {
             return member.term();

@@ -110,7 +110,7 @@ final class EntryDelivery {
     void apply(List<LogEntry> entries) {
         for (LogEntry entry : entries) {
             if (!waiting.offer(entry)) {
-                throw new IllegalStateException("more entries than the delivery has room for");
+                throw new IllegalStateException("the delivery queue cannot hold this many entries");
             }
         }
         signal.raise();
@@ -185,7 +185,7 @@ final class EntryDelivery {
                 begun.installed = true;
                 signal.raise();
             } else if (!stopped) {
-                runtime.halt("the state that another member sent could not be taken over", failure);
+                runtime.halt("failed to install the snapshot received from another member", failure);
             }
         });
     }
@@ -194,14 +194,14 @@ final class EntryDelivery {
     private void endInstall(Takeover ended) {
         AppliedState now = machine.applied();
         if (now.index() != ended.meta.index() || now.term() != ended.meta.term()) {
-            throw new IllegalStateException("the machine took over " + ended.meta + " but stands at " + now);
+            throw new IllegalStateException("the state machine installed " + ended.meta + " but is at " + now);
         }
         appliedIndex = now.index();
         makeDurableNow((index, failure) -> {
             if (failure == null && index >= ended.meta.index()) {
                 ended.whenDurable.run();
             } else {
-                runtime.halt("the state that another member sent did not become durable", failure);
+                runtime.halt("failed to flush the snapshot received from another member", failure);
             }
         });
     }

@@ -68,13 +68,13 @@ final class FollowerWatch {
         if (followed.ticksSilent == ticksMax) {
             followed.silent = true;
             LOG.warn(
-                    "member {} has not answered for {} election timeouts: check that it runs, and the network to its peer"
-                            + " URLs",
+                    "member {} has not responded for {} election timeouts: check that it is running and"
+                            + " that its peer URLs are reachable",
                     peer.id(),
                     PATIENCE_TIMEOUTS);
         } else if (heard && followed.silent) {
             followed.silent = false;
-            LOG.info("member {} answers again", peer.id());
+            LOG.info("member {} is responding again", peer.id());
         }
     }
 
@@ -86,7 +86,8 @@ final class FollowerWatch {
         if (followed.ticksBehind == ticksMax && !followed.behind) {
             followed.behind = true;
             LOG.warn(
-                    "member {} is {} entries behind and does not catch up: check its disk, its load and the network to it",
+                    "member {} is {} entries behind and is not catching up: check its disk, its load and"
+                            + " its network connection",
                     peer.id(),
                     lag);
         } else if (followed.behind && lag <= entriesMax / 2) {

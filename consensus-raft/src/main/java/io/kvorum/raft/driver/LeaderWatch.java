@@ -26,7 +26,7 @@ final class LeaderWatch {
         if (view.leader().isPresent()) {
             if (ticksWithoutLeader >= ticksMax) {
                 LOG.info(
-                        "member {} leads, requests are served again",
+                        "member {} is the leader; requests are served again",
                         view.leader().get());
             }
             ticksWithoutLeader = 0;
@@ -35,8 +35,8 @@ final class LeaderWatch {
         ticksWithoutLeader++;
         if (ticksWithoutLeader == ticksMax && core.membership().voters().size() > 1) {
             LOG.warn(
-                    "no leader for {} election timeouts: a majority of the members {} cannot be reached, and nothing is"
-                            + " written until it can; start them, or check the network between the peer URLs",
+                    "no leader for {} election timeouts: a majority of the members {} cannot be reached,"
+                            + " and writes fail until it can; start them, or check the network between the peer URLs",
                     PATIENCE_TIMEOUTS,
                     core.membership().voters());
         }
@@ -46,14 +46,15 @@ final class LeaderWatch {
         switch (reason) {
             case NO_QUORUM ->
                 LOG.warn(
-                        "this member leads no more: it has not heard from a majority of the members {} for an election"
-                                + " timeout; check that they run and that the network between them works",
+                        "this member stepped down as leader: it has not heard from a majority of the members"
+                                + " {} for an election timeout; check that they are running and that the"
+                                + " network between them works",
                         core.membership().voters());
             case SLOW_LOG ->
-                LOG.warn("this member leads no more: nothing became durable in its write-ahead log for an election"
-                        + " timeout, so another one is to take over; check the disk below the log, or raise"
+                LOG.warn("this member stepped down as leader: its write-ahead log completed no sync for an"
+                        + " election timeout, so another member should take over; check the log's disk, or raise"
                         + " --election-timeout");
-            case REMOVED -> LOG.info("this member was removed from the cluster and leads no more");
+            case REMOVED -> LOG.info("this member was removed from the cluster and stepped down as leader");
         }
     }
 }

@@ -19,7 +19,7 @@ final class LeadershipTransfer {
     /** Begins a hand-over; whoever asks while another one goes on is refused. */
     void begin(Mail.Transfer wanted) {
         if (request != null) {
-            fail(wanted, new ProposalFailure.Dropped("leadership is being transferred already"));
+            fail(wanted, new ProposalFailure.Dropped("a leadership transfer is already in progress"));
             return;
         }
         Optional<ProposalFailure> refusal = core.transferLeadership(wanted.to());
@@ -41,7 +41,7 @@ final class LeadershipTransfer {
             request.answer().complete(null);
             request = null;
         } else if (view.leader().isPresent() && core.transferTarget().isEmpty()) {
-            end(new ProposalFailure.Dropped("member " + request.to() + " did not take over in time"));
+            end(new ProposalFailure.Dropped("timed out waiting for member " + request.to() + " to become the leader"));
         }
     }
 

@@ -124,10 +124,10 @@ final class Peers implements PeerReceiver {
         CompletableFuture<SnapshotSink> answer = new CompletableFuture<>();
         try {
             if (!(arriving.read(from, head) instanceof Message.SnapshotOffer offer)) {
-                throw new ImplausibleMessageException("no head of a snapshot");
+                throw new ImplausibleMessageException("invalid snapshot header");
             }
             if (!inbox.offer(new Mail.Offer(from, offer, answer))) {
-                answer.completeExceptionally(new IllegalStateException("this member has too much to do"));
+                answer.completeExceptionally(new IllegalStateException("this member is overloaded"));
             }
         } catch (ImplausibleMessageException refusal) {
             refuse(from, refusal);

@@ -39,7 +39,7 @@ final class PendingProposals {
             boolean succeeded = indexes[head] == entry.index() && terms[head] == entry.term();
             Consumer<ProposalFailure> onFailure = removeFirst();
             if (!succeeded) {
-                onFailure.accept(new ProposalFailure.Dropped("another leader's entry took its place"));
+                onFailure.accept(new ProposalFailure.Dropped("the entry was overwritten by another leader"));
             }
         }
     }

@@ -84,7 +84,7 @@ public final class RaftConsensus implements Consensus {
     @Override
     public void start(ReplicatedStateMachine machine) {
         if (parts != null || closed) {
-            throw new IllegalStateException("consensus is started once");
+            throw new IllegalStateException("consensus was already started");
         }
         AppliedState applied = machine.applied();
         LogReplay replay = new LogReplay(applied);
@@ -139,10 +139,11 @@ public final class RaftConsensus implements Consensus {
         MemberId self = context.memberId();
         if (logged.find(self).isEmpty() && !logged.removed().contains(self)) {
             throw new ComponentException(
-                    "the write-ahead log (--wal-dir) belongs to another cluster: it knows the members "
+                    "the write-ahead log (--wal-dir) belongs to another cluster: it lists the members "
                             + logged.members().stream().map(Member::id).toList() + ", and this new member is " + self
-                            + ". Choose an empty directory with --wal-dir; or, to have the data of that log again, start with a"
-                            + " new --data-dir and the --initial-cluster and --initial-cluster-token that its member had");
+                            + ". Choose an empty directory with --wal-dir; or, to recover the data of that log,"
+                            + " start with a new --data-dir and the --initial-cluster and --initial-cluster-token of"
+                            + " the member that wrote it");
         }
     }
 
@@ -201,15 +202,16 @@ public final class RaftConsensus implements Consensus {
                 settings);
         peers.begin(knownMembers(core));
         parts = new Parts(loop, peers, writer, delivery, fetcher, commandBytesMax);
-        metrics.queue("proposals_waiting", "Proposals that wait for the raft lane.", proposals::size);
-        metrics.queue("requests_waiting", "Messages and requests that wait for the raft lane.", requests::size);
-        metrics.queue("batches_waiting", "Batches that wait to be written to the log.", writer::waiting);
-        metrics.queue("entries_waiting", "Committed entries that wait for the apply lane.", delivery::waiting);
-        metrics.queue("promises_waiting", "Votes and acknowledgements that wait for the log.", loop::promisesHeld);
+        metrics.queue("proposals_waiting", "Proposals queued for the raft lane.", proposals::size);
+        metrics.queue("requests_waiting", "Messages and requests queued for the raft lane.", requests::size);
+        metrics.queue("batches_waiting", "Batches waiting to be written to the log.", writer::waiting);
+        metrics.queue("entries_waiting", "Committed entries queued for the apply lane.", delivery::waiting);
+        metrics.queue(
+                "promises_waiting", "Votes and acknowledgements waiting for the log to be synced.", loop::promisesHeld);
         log.onSpace(state -> loop.setLogLacksSpace(state == SpaceState.LOW));
         delivery.start();
         if (!raftLane.offer(loop::start)) {
-            throw new IllegalStateException("lane " + raftLane.name() + " takes no task at start");
+            throw new IllegalStateException("lane " + raftLane.name() + " rejected a task at startup");
         }
         scheduleTick(loop);
     }
@@ -262,7 +264,7 @@ public final class RaftConsensus implements Consensus {
             failure = new ProposalFailure.NotLeader(Optional.empty());
         } else if (command.length() > started.commandBytesMax()) {
             failure = new ProposalFailure.Dropped("a command of " + command.length()
-                    + " bytes does not fit into a record of the log; at most " + started.commandBytesMax() + " do");
+                    + " bytes does not fit into a log record; the limit is " + started.commandBytesMax());
         } else if (!proposals.offer(new Mail.Proposal(command, kind, onFailure))) {
             failure = new ProposalFailure.Overloaded();
         }

@@ -238,7 +238,7 @@ final class RaftLoop {
             } else if (mail instanceof Mail.Transfer request) {
                 transfer.begin(request);
             } else {
-                throw new IllegalStateException("proposals have a mailbox of their own: " + mail);
+                throw new IllegalStateException("a proposal was sent to the wrong mailbox: " + mail);
             }
         }
     }
@@ -318,7 +318,7 @@ final class RaftLoop {
             LOG.info(
                     "term {}: {}, this member is {}",
                     view.term(),
-                    view.leader().map(id -> "member " + id + " leads").orElse("no leader"),
+                    view.leader().map(id -> "member " + id + " is the leader").orElse("no leader"),
                     view.role());
             if (view.leader().isPresent()) {
                 metrics.leaderChanges.increment();
@@ -326,7 +326,7 @@ final class RaftLoop {
         }
         boolean ledBefore = before.role() == ConsensusStatus.Role.LEADER;
         if (ledBefore && (view.role() != ConsensusStatus.Role.LEADER || view.term() != before.term())) {
-            pendingProposals.fateUnknown("this member leads no more");
+            pendingProposals.fateUnknown("this member is no longer the leader");
         }
         publishPeers();
         delivery.leaderChanged(view);
@@ -343,7 +343,7 @@ final class RaftLoop {
     }
 
     private void failAll() {
-        ProposalFailure.Unknown closing = new ProposalFailure.Unknown("this member stops");
+        ProposalFailure.Unknown closing = new ProposalFailure.Unknown("this member is stopping");
         pendingProposals.fateUnknown(closing.reason());
         pendingReads.failAll();
         for (Mail.Proposal left = proposals.poll(); left != null; left = proposals.poll()) {

@@ -15,28 +15,32 @@ public record RaftSettings(
         boolean electionTickAdvance,
         long pendingBytesMax) {
     private static final ConfigKey<Long> HEARTBEAT = ConfigKey.number(
-                    "heartbeat-interval", 100, 1, 50_000, "Interval of the leader's heartbeats, in milliseconds.")
+                    "heartbeat-interval", 100, 1, 50_000, "Interval between the leader's heartbeats, in milliseconds.")
             .withPlainName();
     private static final ConfigKey<Long> ELECTION = ConfigKey.number(
                     "election-timeout",
                     1000,
                     1,
                     50_000,
-                    "After this many milliseconds without a heartbeat a member campaigns; at least 5 heartbeats.")
+                    "Time without a heartbeat after which a follower starts an election, in milliseconds; at least"
+                            + " 5 heartbeat intervals.")
             .withPlainName();
     private static final ConfigKey<Boolean> PRE_VOTE = ConfigKey.bool(
-                    "pre-vote", true, "Whether a campaign begins by asking, so that a member cut off disturbs nobody.")
+                    "pre-vote",
+                    true,
+                    "Runs a pre-vote before each election, so that a member that was partitioned"
+                            + " does not disrupt the cluster.")
             .withPlainName();
     private static final ConfigKey<Long> SNAPSHOT_COUNT = entries(
-            "snapshot-count", 10_000, "After this many entries the data is made durable, and the log before it may go");
+            "snapshot-count",
+            10_000,
+            "Number of applied entries after which the storage is flushed and the log can be truncated");
     private static final ConfigKey<Long> CATCH_UP = entries(
             "snapshot-catchup-entries",
             5_000,
-            "Entries that the log keeps behind the durable data for members that are slow");
+            "Number of older entries kept in the log so that slow followers can catch up");
     private static final ConfigKey<Boolean> TICK_ADVANCE = ConfigKey.bool(
-                    "initial-election-tick-advance",
-                    true,
-                    "Whether a starting member shortens its first wait for a leader.")
+                    "initial-election-tick-advance", true, "Shortens the first election timeout after startup.")
             .withPlainName();
 
     private static final ConfigKey<Long> PENDING_BYTES_MAX = ConfigKey.heapBytes(
@@ -45,7 +49,8 @@ public record RaftSettings(
             8,
             1L << 20,
             1L << 40,
-            "Memory for entries that are not applied yet; beyond it writes are refused, and a quarter of it is kept for followers");
+            "Memory limit for entries that are not applied yet; above it, writes are rejected. Up to a"
+                    + " quarter as much holds applied entries for followers");
 
     /** Everything that can be set. */
     public static final List<ConfigKey<?>> KEYS =
@@ -57,7 +62,7 @@ public record RaftSettings(
         return ConfigKey.number(name, defaultValue, 0, most, doc + "; 0 means the default.")
                 .withReplacement(
                         value -> value == 0 ? defaultValue : Math.min(value, most),
-                        "0 means the default, and no more than " + most + " are counted")
+                        "0 means the default, and the maximum is " + most)
                 .withPlainName();
     }
 

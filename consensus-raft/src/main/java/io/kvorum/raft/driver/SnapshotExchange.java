@@ -91,7 +91,8 @@ final class SnapshotExchange {
             if (core.offered(mail.from(), mail.offer())) {
                 receiver.accept(mail.offer(), mail.answer());
             } else {
-                mail.answer().completeExceptionally(new IllegalStateException("this member needs no such snapshot"));
+                mail.answer()
+                        .completeExceptionally(new IllegalStateException("this member does not need this snapshot"));
             }
         } catch (ImplausibleMessageException refusal) {
             peers.refuse(mail.from(), refusal);
@@ -123,7 +124,7 @@ final class SnapshotExchange {
         if (view.role() != ConsensusStatus.Role.LEADER) {
             // It was wanted by a leader; writing it has taken its time, and somebody else may lead this term.
             return CompletableFuture.failedFuture(
-                    new PeerCallException(PeerCallException.Outcome.REFUSED, "this member leads no more"));
+                    new PeerCallException(PeerCallException.Outcome.REFUSED, "this member is no longer the leader"));
         }
         return peers.sendSnapshot(to, new Message.SnapshotOffer(view.term(), source.meta()), source);
     }

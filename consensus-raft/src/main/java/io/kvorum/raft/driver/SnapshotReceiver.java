@@ -49,7 +49,7 @@ final class SnapshotReceiver {
             }
         });
         if (!taken) {
-            answer.completeExceptionally(new IllegalStateException("this member has too much to do"));
+            answer.completeExceptionally(new IllegalStateException("this member is overloaded"));
         }
     }
 
@@ -73,7 +73,7 @@ final class SnapshotReceiver {
         }
         SnapshotSink sealed = current.sink;
         current = null;
-        LOG.info("taking over the state of entry {}, {} bytes, that the leader sent", meta.index(), meta.bytes());
+        LOG.info("installing the leader's snapshot at entry {}, {} bytes", meta.index(), meta.bytes());
         return sealed;
     }
 
@@ -112,10 +112,10 @@ final class SnapshotReceiver {
         @Override
         public synchronized void write(ByteBuffer chunk) {
             if (superseded) {
-                throw new IllegalStateException("another snapshot is expected meanwhile");
+                throw new IllegalStateException("the snapshot was superseded by another one");
             }
             if (sealing != null) {
-                throw new IllegalStateException("the snapshot was said to be complete");
+                throw new IllegalStateException("the snapshot was already sealed");
             }
             sink.write(chunk);
         }
@@ -124,7 +124,7 @@ final class SnapshotReceiver {
         public synchronized CompletionStage<Void> seal() {
             if (superseded) {
                 return CompletableFuture.failedFuture(
-                        new IllegalStateException("another snapshot is expected meanwhile"));
+                        new IllegalStateException("the snapshot was superseded by another one"));
             }
             if (sealing == null) {
                 sealing = sink.seal().whenComplete(this::sealed);
@@ -136,14 +136,14 @@ final class SnapshotReceiver {
             if (failure == null) {
                 onSealed.accept(this);
             } else {
-                LOG.warn("what arrived as the state of entry {} is damaged, it will be sent again", meta.index());
+                LOG.warn("the received snapshot at entry {} is damaged; it will be sent again", meta.index());
                 sink.abort();
             }
         }
 
         @Override
         public CompletionStage<Void> install() {
-            throw new IllegalStateException("who sends a snapshot does not install it");
+            throw new IllegalStateException("the sender of a snapshot cannot install it");
         }
 
         @Override

@@ -128,7 +128,7 @@ final class SnapshotSender {
         writer.holdFrom(writer.releasedIndex());
         boolean taken = machine.lane().offer(() -> machine.snapshot().whenComplete(this::written));
         if (!taken) {
-            onRaftLane(FIRST_DELAY, () -> made(null, new IllegalStateException("the machine has too much to do")));
+            onRaftLane(FIRST_DELAY, () -> made(null, new IllegalStateException("the state machine is overloaded")));
         }
     }
 
@@ -155,7 +155,7 @@ final class SnapshotSender {
         making = false;
         if (failure != null) {
             writer.holdFrom(Long.MAX_VALUE);
-            LOG.warn("the state could not be written for members that are behind, it will be tried again", failure);
+            LOG.warn("failed to write a snapshot for lagging members; will retry", failure);
             List<MemberId> disappointed = new ArrayList<>(waiting);
             waiting.clear();
             disappointed.forEach(this::tryLater);
@@ -173,7 +173,7 @@ final class SnapshotSender {
         users++;
         SnapshotSource sent = source;
         SnapshotMeta meta = sent.meta();
-        LOG.info("sending the state of entry {}, {} bytes, to member {}", meta.index(), meta.bytes(), follower);
+        LOG.info("sending the snapshot at entry {}, {} bytes, to member {}", meta.index(), meta.bytes(), follower);
         sending.send(follower, sent).whenComplete((nothing, failure) -> {
             if (stopped) {
                 sent.close();
@@ -190,7 +190,11 @@ final class SnapshotSender {
             busy.remove(follower);
             ended.ended(follower, meta.index());
         } else {
-            LOG.info("member {} did not get the state of entry {}: {}", follower, meta.index(), failure.getMessage());
+            LOG.info(
+                    "member {} did not receive the snapshot at entry {}: {}",
+                    follower,
+                    meta.index(),
+                    failure.getMessage());
             tryLater(follower);
         }
         serve();

@@ -82,7 +82,7 @@ public record MembershipRecord(Membership membership, Bytes context) {
     private static byte[] bytes(ByteBuffer source) {
         int length = source.getInt();
         if (length < 0 || length > source.remaining()) {
-            throw new IllegalArgumentException("a membership entry ends too early");
+            throw new IllegalArgumentException("a membership entry is truncated");
         }
         byte[] bytes = new byte[length];
         source.get(bytes);

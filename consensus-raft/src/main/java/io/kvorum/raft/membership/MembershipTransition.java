@@ -20,9 +20,9 @@ public final class MembershipTransition {
         if (change instanceof MembershipChange.Add add) {
             MemberId id = add.member().id();
             if (before.removed().contains(id)) {
-                return Optional.of("member " + id + " was removed and cannot come back");
+                return Optional.of("member " + id + " was removed and cannot rejoin");
             }
-            return before.find(id).map(member -> "member " + id + " is there already");
+            return before.find(id).map(member -> "member " + id + " already exists");
         }
         if (change instanceof MembershipChange.Promote promote) {
             Optional<Member> candidate = before.find(promote.member());
@@ -31,11 +31,11 @@ public final class MembershipTransition {
             }
             return candidate
                     .filter(member -> !member.learner())
-                    .map(member -> "member " + member.id() + " is no learner");
+                    .map(member -> "member " + member.id() + " is not a learner");
         }
         if (change instanceof MembershipChange.Remove remove) {
             if (before.voters().equals(List.of(remove.member()))) {
-                return Optional.of("member " + remove.member() + " is the last that votes");
+                return Optional.of("member " + remove.member() + " is the last voting member");
             }
             return before.find(remove.member()).isPresent() ? Optional.empty() : missing(remove.member());
         }

@@ -30,9 +30,9 @@ final class FullDiskClusterIT {
     private static final int DISK_MEBIBYTES = 1024;
 
     private static final String SEGMENTS = "--wal-chronicle-segment-bytes=8388608";
-    private static final String LACK = "the disk of the write-ahead log has no room for more";
-    private static final String OVER = "the write-ahead log has room again";
-    private static final String WAITS = "the write-ahead log has no space, writes wait until some comes back";
+    private static final String LACK = "the disk of the write-ahead log is nearly full";
+    private static final String OVER = "the disk of the write-ahead log has free space again";
+    private static final String WAITS = "the write-ahead log has no space; writes wait until space is freed";
     private static final String STATUS = "the write-ahead log has no space";
     private static final String STOPS = "stopping this member after a fatal error";
     private static final String METRIC = "kvorum_raft_log_lacks_space";
@@ -180,7 +180,7 @@ final class FullDiskClusterIT {
         assertThat(status.getErrorsList()).contains(STATUS);
         assertThat(full.metric(METRIC)).isEqualTo(1);
         assertThat(said(full, LACK)).as(full.process().log()).isEqualTo(saidBefore + 1);
-        assertThat(full.process().log()).contains("make room on that disk, and this member goes on by itself");
+        assertThat(full.process().log()).contains("free space on that disk, and this member recovers automatically");
     }
 
     /** Without a restart. That it has all the others have is judged after each test. */

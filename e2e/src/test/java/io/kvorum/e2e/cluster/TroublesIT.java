@@ -31,8 +31,8 @@ final class TroublesIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String STALLS = "the write-ahead log stalls";
     private static final String STALLED = "kvorum_raft_log_stalled";
-    private static final String DURABLE_AGAIN = "the write-ahead log became durable again";
-    private static final String STALL_TOLD = "nothing became durable in";
+    private static final String DURABLE_AGAIN = "the write-ahead log is completing syncs again";
+    private static final String STALL_TOLD = "write-ahead log completed no sync";
     private static final String NO_LEADER = "no leader for 5 election timeouts: a majority of the members";
 
     /** So long that a machine with little time elects nobody anew by itself: what is told is told by one leader. */
@@ -102,8 +102,8 @@ final class TroublesIT {
         assertThat(log.lines(STALL_TOLD))
                 .singleElement()
                 .asString()
-                .contains("this member leads no more")
-                .contains("check the disk below the log, or raise --election-timeout");
+                .contains("this member stepped down as leader")
+                .contains("check the log's disk, or raise --election-timeout");
         awaitNoTrouble(leader);
     }
 
@@ -125,12 +125,12 @@ final class TroublesIT {
         endStall(follower);
         followersLog.await(DURABLE_AGAIN);
         leadersLog.await("member " + id + " has caught up");
-        assertThat(followersLog.lines(STALL_TOLD)).singleElement().asString().contains("check the disk below the log");
-        assertThat(leadersLog.lines("entries behind and does not catch up"))
+        assertThat(followersLog.lines(STALL_TOLD)).singleElement().asString().contains("check the log's disk");
+        assertThat(leadersLog.lines("entries behind and is not catching up"))
                 .singleElement()
                 .asString()
                 .contains("member " + id)
-                .contains("check its disk, its load and the network to it");
+                .contains("check its disk, its load and its network connection");
         awaitNoTrouble(follower);
         awaitNoTrouble(leader);
     }
@@ -148,11 +148,11 @@ final class TroublesIT {
         } finally {
             silent.process().signal("CONT");
         }
-        log.await("answers again");
-        assertThat(log.lines("has not answered for 3 election timeouts"))
+        log.await("is responding again");
+        assertThat(log.lines("has not responded for 3 election timeouts"))
                 .singleElement()
                 .asString()
-                .contains("check that it runs, and the network to its peer URLs");
+                .contains("check that it is running and that its peer URLs are reachable");
         awaitMetric(leader, "kvorum_raft_members_silent", 0);
     }
 
@@ -173,13 +173,13 @@ final class TroublesIT {
         } finally {
             lost.forEach(member -> member.process().signal("CONT"));
         }
-        log.await("leads, requests are served again");
+        log.await("is the leader; requests are served again");
         noteReturn();
-        assertThat(log.lines("this member leads no more"))
+        assertThat(log.lines("this member stepped down as leader"))
                 .singleElement()
                 .asString()
                 .contains("has not heard from a majority")
-                .contains("check that they run and that the network between them works");
+                .contains("check that they are running and that the network between them works");
         assertThat(log.lines(NO_LEADER))
                 .singleElement()
                 .asString()

@@ -57,13 +57,13 @@ final class ConsoleClusterIT {
         TestMember leader = cluster.leader();
         open(leader);
         browser.click("Move leader");
-        browser.see("Writes wait for a moment.");
+        browser.see("Writes pause briefly during the transfer.");
         browser.press("Escape");
         browser.await("!document.querySelector('dialog')");
         assertThat(cluster.leader()).isSameAs(leader);
         browser.click("Move leader");
         browser.click("Move");
-        browser.see(" leads now.");
+        browser.see(" is now the leader.");
         TestMember next = cluster.leader();
         assertThat(next).isNotSameAs(leader);
         browser.see("To move the leader, open the console of " + next.name() + ".");
@@ -81,7 +81,7 @@ final class ConsoleClusterIT {
         open(follower);
         browser.see("Alarm NOSPACE of " + follower.name() + ".");
         browser.click("Disarm");
-        browser.see("It is raised again if " + follower.name() + " still has its reason.");
+        browser.see("It is raised again if its cause persists on " + follower.name() + ".");
         assertThat(alarms()).isTrue();
         browser.click("Disarm");
         browser.see("Disarmed.");
@@ -174,7 +174,7 @@ final class ConsoleClusterIT {
         TestMember lost = cluster.follower();
         open(lost);
         lost.kill();
-        browser.see("This member does not answer.");
+        browser.see("This member does not respond.");
         browser.see("open the console of ");
 
         open(cluster.leader());

@@ -118,7 +118,7 @@ final class ConsoleIT {
         browser.see("while you edited it");
         browser.see("of another");
         assertThat(store.get("note")).isEqualTo("of another");
-        browser.click("Save my text over it");
+        browser.click("Overwrite with my text");
         browser.see("Saved.");
         assertThat(store.get("note")).isEqualTo("mine");
         browser.click("Delete");
@@ -189,7 +189,7 @@ final class ConsoleIT {
         browser.see("− three");
         browser.see("+ four");
         browser.click("Look for earlier values");
-        browser.see("Nothing older is left.");
+        browser.see("No older values remain.");
         assertThat(browser.evaluate(
                                 "[...document.querySelectorAll('summary span:nth-child(2)')].map(one => one.innerText).join()")
                         .getAsString())
@@ -257,7 +257,7 @@ final class ConsoleIT {
         browser.see(store.call("maintenance/status", Map.of()).get("version").getAsString());
         browser.await("document.querySelectorAll('polyline').length > 0");
         browser.click("Defragment");
-        browser.see("This gives free space back");
+        browser.see("This returns unused space");
         browser.press("Escape");
         browser.await("!document.querySelector('dialog')");
     }

@@ -69,6 +69,6 @@ final class LostStorageIT {
         loseStorage();
         assertThatThrownBy(() -> start("5").close())
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("the data reaches up to entry 0, but the log holds entries");
+                .hasMessageContaining("the storage has applied up to entry 0, but the log holds entries");
     }
 }

@@ -28,8 +28,9 @@ public final class RaftLog {
                 ? terms.lastIndex() + 1
                 : recovered.entries().get(0).index();
         if (handed < terms.baseIndex() || handed > terms.lastIndex() || first != handed + 1) {
-            throw new IllegalStateException("the machine has applied up to " + handed + ", the log holds "
-                    + (terms.baseIndex() + 1) + " to " + terms.lastIndex() + " and memory begins at " + first);
+            throw new IllegalStateException("the state machine has applied up to " + handed + ", the log holds "
+                    + (terms.baseIndex() + 1) + " to " + terms.lastIndex()
+                    + ", and the entries in memory start at " + first);
         }
         window = new EntryWindow(first);
         for (LogEntry entry : recovered.entries()) {
@@ -131,7 +132,7 @@ public final class RaftLog {
     private void truncateFrom(long index) {
         if (index <= commit) {
             throw new IllegalStateException(
-                    "a leader overrules entry " + index + ", but everything up to " + commit + " is committed");
+                    "a leader overwrites entry " + index + ", but all entries up to " + commit + " are committed");
         }
         for (long dropped = Math.max(index, window.first()); dropped < window.next(); dropped++) {
             pendingBytes -= window.get(dropped).bytes();
@@ -148,7 +149,7 @@ public final class RaftLog {
     /** A snapshot stands for everything up to {@code index}, in the machine too; whatever was here is overruled. */
     public void reset(long index, long term) {
         if (index <= commit) {
-            throw new IllegalStateException("a snapshot up to " + index + " is behind commit " + commit);
+            throw new IllegalStateException("a snapshot up to " + index + " is older than the commit index " + commit);
         }
         terms.reset(index, term);
         window.reset(index + 1);
@@ -162,8 +163,8 @@ public final class RaftLog {
 
     public void commitTo(long index) {
         if (index < commit || index > lastIndex()) {
-            throw new IllegalStateException(
-                    "cannot commit " + index + ": committed is " + commit + ", the log ends at " + lastIndex());
+            throw new IllegalStateException("cannot commit " + index + ": the commit index is " + commit
+                    + ", and the log ends at " + lastIndex());
         }
         commit = index;
     }
@@ -223,7 +224,8 @@ public final class RaftLog {
     /** The durable log gave up everything up to {@code index}. */
     public void releaseUpTo(long index) {
         if (index > handed) {
-            throw new IllegalStateException("cannot release up to " + index + ": only " + handed + " is handed out");
+            throw new IllegalStateException(
+                    "cannot release up to " + index + ": entries were delivered only up to " + handed);
         }
         terms.releaseUpTo(index);
     }

@@ -40,7 +40,7 @@ public final class StorePipeline {
 
     public void stored(long sequence) {
         if (sequence > lastSequence) {
-            throw new IllegalStateException("part " + sequence + " was never given out; the last is " + lastSequence);
+            throw new IllegalStateException("batch " + sequence + " was never issued; the last one is " + lastSequence);
         }
         while (!parts.isEmpty() && parts.peekFirst().sequence <= sequence) {
             Part part = parts.removeFirst();

@@ -17,7 +17,7 @@ public enum ForwardingRefusal {
             case NOT_LEADER, TRANSFERRING -> new ProposalFailure.NotLeader(Optional.empty());
             case OVERLOADED -> new ProposalFailure.Overloaded();
             case NO_SPACE -> new ProposalFailure.NoSpace();
-            case NO_COMMAND -> new ProposalFailure.Dropped("the leader does not take it for a command of a member");
+            case NO_COMMAND -> new ProposalFailure.Dropped("the leader rejected the forwarded command as invalid");
         };
     }
 }

@@ -60,15 +60,15 @@ public final class MessageRules implements MessageHandler {
     private static void candidate(Message.Election request, long lastIndex, long lastTerm) {
         number("last index", lastIndex);
         number("last term", lastTerm);
-        require(lastTerm < request.term(), "a campaign in a term that the log has already");
+        require(lastTerm < request.term(), "a vote request for a term that the candidate's log already contains");
         committed(request);
-        require(request.committed().index() <= lastIndex, "more is committed than the log holds");
+        require(request.committed().index() <= lastIndex, "the commit index is beyond the end of the log");
     }
 
     private static void committed(Message.Election message) {
         number("committed index", message.committed().index());
         number("committed term", message.committed().term());
-        require(message.committed().term() <= message.term(), "an entry is committed of a term to come");
+        require(message.committed().term() <= message.term(), "a committed entry has a future term");
     }
 
     @Override
@@ -88,16 +88,16 @@ public final class MessageRules implements MessageHandler {
         number("committed index", request.commit());
         long term = request.previousTerm();
         for (LogEntry entry : request.entries()) {
-            require(entry.term() >= term, "terms of entries descend");
+            require(entry.term() >= term, "entry terms decrease");
             term = entry.term();
             content(entry);
         }
-        require(term <= request.term(), "an entry of a term to come");
+        require(term <= request.term(), "an entry has a future term");
     }
 
     private static void content(LogEntry entry) {
         switch (entry.kind()) {
-            case BLANK -> require(entry.payload().isEmpty(), "an entry has a content that has none");
+            case BLANK -> require(entry.payload().isEmpty(), "a no-op entry has a payload");
             case COMMAND -> {
                 // The machine's affair
             }
@@ -114,10 +114,10 @@ public final class MessageRules implements MessageHandler {
     public void onAppendRejected(MemberId from, Message.AppendRejected response) {
         number("rejected index", response.rejectedIndex());
         number("hinted index", response.hintIndex());
-        require(response.hintIndex() <= response.rejectedIndex(), "a hint above what was rejected");
+        require(response.hintIndex() <= response.rejectedIndex(), "the hint is above the rejected index");
         require(
                 response.hintTerm() >= TermRuns.UNKNOWN && response.hintTerm() <= response.term(),
-                "a hint of an impossible term");
+                "the hint has an impossible term");
     }
 
     @Override
@@ -125,8 +125,8 @@ public final class MessageRules implements MessageHandler {
         number("index of a snapshot", offer.meta().index());
         number("term of a snapshot", offer.meta().term());
         number("length of a snapshot", offer.meta().bytes());
-        require(offer.meta().index() > 0 && offer.meta().term() > 0, "a snapshot of no entry");
-        require(offer.meta().term() <= offer.term(), "a snapshot of a term to come");
+        require(offer.meta().index() > 0 && offer.meta().term() > 0, "a snapshot covers no entry");
+        require(offer.meta().term() <= offer.term(), "a snapshot has a future term");
         members(offer.meta().membership());
     }
 
@@ -148,7 +148,7 @@ public final class MessageRules implements MessageHandler {
 
     @Override
     public void onReadIndexResponse(MemberId from, Message.ReadIndexResponse response) {
-        number("index to read at", response.index());
+        number("read index", response.index());
     }
 
     @Override
@@ -166,8 +166,8 @@ public final class MessageRules implements MessageHandler {
 
     private static void commands(long incarnation, long firstSequence, int count) {
         number("incarnation", incarnation);
-        number("number of a command", firstSequence);
-        require(count > 0 && count <= COMMANDS_MAX, count + " commands at once");
+        number("command number", firstSequence);
+        require(count > 0 && count <= COMMANDS_MAX, count + " commands in one message");
     }
 
     @Override
@@ -176,10 +176,10 @@ public final class MessageRules implements MessageHandler {
     }
 
     private static void members(Membership membership) {
-        require(!membership.voters().isEmpty(), "members of whom nobody votes");
+        require(!membership.voters().isEmpty(), "a membership without voters");
         Set<MemberId> ids = new HashSet<>(membership.removed());
         for (Member member : membership.members()) {
-            require(ids.add(member.id()), "a member is there twice, or is removed as well");
+            require(ids.add(member.id()), "a member is listed twice, or as both present and removed");
         }
     }
 

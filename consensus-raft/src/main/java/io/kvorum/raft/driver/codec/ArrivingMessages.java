@@ -52,7 +52,7 @@ public final class ArrivingMessages {
         } catch (ImplausibleMessageException refusal) {
             throw refusal;
         } catch (RuntimeException malformed) {
-            throw new ImplausibleMessageException("it cannot be read: " + malformed);
+            throw new ImplausibleMessageException("it cannot be parsed: " + malformed);
         }
         if (message instanceof Message.AppendRequest request) {
             for (LogEntry entry : request.entries()) {
@@ -72,7 +72,9 @@ public final class ArrivingMessages {
             Bytes command = commands.get(i).command();
             if (command.length() > payloadBytesMax || !acceptance.acceptsFrom(from, proposals.term(), command)) {
                 commands.set(i, commands.get(i).refused());
-                refused(from, new ImplausibleMessageException("it passes on what cannot be a command of its sender"));
+                refused(
+                        from,
+                        new ImplausibleMessageException("it forwards a command that its sender cannot have proposed"));
                 allRight = false;
             }
         }
@@ -85,7 +87,7 @@ public final class ArrivingMessages {
     private void requireRoom(Bytes payload) {
         if (payload.length() > payloadBytesMax) {
             throw new ImplausibleMessageException(
-                    "it has an entry of " + payload.length() + " bytes, which does not fit into a record of the log");
+                    "it has an entry of " + payload.length() + " bytes, which does not fit into a log record");
         }
     }
 
@@ -94,8 +96,8 @@ public final class ArrivingMessages {
         refused.increment();
         if (isFirstOf(from)) {
             LOG.warn(
-                    "dropped something that came as a message of member {}, as no member in order sends it: {};"
-                            + " further ones are only counted. Only members should be able to reach the peer port",
+                    "dropped an invalid message that claims to be from member {}: {}; further ones are"
+                            + " only counted. Only members should be able to reach the peer port",
                     from,
                     refusal.getMessage());
         }

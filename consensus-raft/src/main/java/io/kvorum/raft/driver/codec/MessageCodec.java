@@ -119,7 +119,7 @@ public final class MessageCodec {
         ByteBuffer source = encoded.toByteBuffer();
         byte format = source.get();
         if (format != FORMAT) {
-            throw new IllegalArgumentException("unknown format of a message: " + format);
+            throw new IllegalArgumentException("unknown message format: " + format);
         }
         byte kind = source.get();
         long term = source.getLong();
@@ -146,7 +146,7 @@ public final class MessageCodec {
                         ForwardingRefusal.values()[source.get()]);
             case 14 -> new Message.TimeoutNow(term);
             case 15 -> new Message.SnapshotOffer(term, SnapshotMetaCodec.decode(source));
-            default -> throw new IllegalArgumentException("unknown kind of message: " + kind);
+            default -> throw new IllegalArgumentException("unknown message type: " + kind);
         };
     }
 
@@ -188,14 +188,15 @@ public final class MessageCodec {
     private static int count(ByteBuffer source, int headBytes) {
         int count = source.getInt();
         if (count < 0 || count > source.remaining() / headBytes) {
-            throw new IllegalArgumentException("a message with " + count + " items ends too early");
+            throw new IllegalArgumentException("a message with " + count + " items is truncated");
         }
         return count;
     }
 
     private static void requireEnd(int end, Bytes encoded) {
         if (end != encoded.length()) {
-            throw new IllegalArgumentException("a message of " + encoded.length() + " bytes says that it has " + end);
+            throw new IllegalArgumentException(
+                    "a message of " + encoded.length() + " bytes declares a length of " + end);
         }
     }
 

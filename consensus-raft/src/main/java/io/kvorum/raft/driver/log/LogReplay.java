@@ -181,37 +181,39 @@ public final class LogReplay implements RecordVisitor {
         }
         if (!baseKnown) {
             throw new WalCorruptionException(
-                    "the log begins with entry " + (index.baseIndex() + 1)
-                            + ", and what came before is not accounted for",
+                    "the log starts at entry " + (index.baseIndex() + 1)
+                            + ", but has no record of what happened to the earlier entries",
                     null);
         }
         if (applied.index() < index.baseIndex() || applied.index() > index.lastIndex()) {
             throw new ComponentException(
-                    "the data reaches up to entry " + applied.index() + ", but the log holds entries "
+                    "the storage has applied up to entry " + applied.index() + ", but the log holds entries "
                             + (index.baseIndex() + 1) + " to " + index.lastIndex()
-                            + ": log and data do not belong together, or one of them was lost; restore both from one"
-                            + " backup");
+                            + ": log and data do not belong together, or one of them was lost;"
+                            + " restore both from the same backup");
         }
         if (index.terms().lastTerm() > MessageRules.NUMBER_MAX) {
-            throw new ComponentException("the last entry of the log is of term "
-                    + index.terms().lastTerm()
-                    + ", which no election reaches: somebody who is no member has spoken to the peer port of an"
-                    + " earlier release, and there is no term left to elect a leader in. If others lead, remove this"
-                    + " member, delete its data directory and add it again; else begin again with a copy of the data"
-                    + " directory from before");
+            throw new ComponentException(
+                    "the last log entry has term " + index.terms().lastTerm()
+                            + ", which elections cannot reach: a non-member sent messages to the peer port of an"
+                            + " earlier release, and no term is left for electing a leader. If the other members"
+                            + " have a leader, remove this member, delete its data directory and add it again;"
+                            + " otherwise restart from an earlier copy of the data directory");
         }
         if (hardState().term() != hardState.term()) {
             LOG.warn(
-                    "the log says that this member has heard of term {}, which no election reaches: somebody who is no"
-                            + " member has spoken to the peer port of an earlier release. It goes on in term {}",
+                    "the log says that this member has seen term {}, which elections cannot reach: a"
+                            + " non-member sent messages to the peer port of an earlier release."
+                            + " Continuing in term {}",
                     hardState.term(),
                     hardState().term());
         }
         long term = index.terms().termAt(applied.index());
         if (term != applied.term()) {
             throw new ComponentException(
-                    "the data was written by entry " + applied.index() + " of term " + applied.term()
-                            + ", but in the log that entry has term " + term + ": log and data do not belong together");
+                    "the storage last applied entry " + applied.index() + " of term " + applied.term()
+                            + ", but in the log that entry has term " + term
+                            + ": log and data do not belong together");
         }
         if (hardState.commit() > index.lastIndex()) {
             throw new WalCorruptionException(

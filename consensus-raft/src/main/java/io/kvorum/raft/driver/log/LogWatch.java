@@ -36,12 +36,11 @@ public final class LogWatch {
         ticksWithoutStoring = waits && !lacksSpaceNow ? ticksWithoutStoring + 1 : 0;
         if (stalled() && !stallTold && !stepsDown) {
             stallTold = true;
-            LOG.warn(
-                    "nothing became durable in the write-ahead log of this member for an election timeout: it confirms no"
-                            + " write and gives no vote meanwhile; check the disk below the log");
+            LOG.warn("the write-ahead log completed no sync for an election timeout: until it does, this"
+                    + " member acknowledges no writes and casts no votes; check the log's disk");
         } else if (!waits && stallTold) {
             stallTold = false;
-            LOG.info("the write-ahead log became durable again");
+            LOG.info("the write-ahead log is completing syncs again");
         }
     }
 
@@ -52,12 +51,11 @@ public final class LogWatch {
 
     private void space(boolean lacksSpaceNow) {
         if (lacksSpaceNow && !lacksSpace) {
-            LOG.warn(
-                    "the disk of the write-ahead log has no room for more: clients' writes are refused while this member"
-                            + " leads, and leadership is offered to members that have room; make room on that disk, and this"
-                            + " member goes on by itself");
+            LOG.warn("the disk of the write-ahead log is nearly full: client writes are rejected while this"
+                    + " member is the leader, and leadership is offered to members that have space; free"
+                    + " space on that disk, and this member recovers automatically");
         } else if (!lacksSpaceNow && lacksSpace) {
-            LOG.info("the write-ahead log has room again");
+            LOG.info("the disk of the write-ahead log has free space again");
         }
         lacksSpace = lacksSpaceNow;
     }

@@ -97,7 +97,7 @@ public final class LogWriter {
     /** Takes a batch; only the raft lane, and only if there is room. */
     public void store(StoreBatch next) {
         if (!queue.offer(next)) {
-            throw new IllegalStateException("more batches than the writer has room for");
+            throw new IllegalStateException("the log writer's queue is full");
         }
         signal.raise();
     }
@@ -163,13 +163,16 @@ public final class LogWriter {
             runtime.halt("the write-ahead log failed; nothing after its last sync is acknowledged", failure);
         } catch (ComponentException failure) {
             stopped = true;
-            runtime.halt("this member cannot note that others may rely on it, and promises nothing", failure);
+            runtime.halt(
+                    "failed to record in the data directory that this member is about to vote or"
+                            + " acknowledge entries; it has done neither",
+                    failure);
         }
     }
 
     private void noteSpace() {
         if (lacksSpace && !retrying) {
-            LOG.info("the write-ahead log has space again, what waited is written");
+            LOG.info("the write-ahead log has space again; pending entries are being written");
             lacksSpace = false;
         }
     }
@@ -306,7 +309,7 @@ public final class LogWriter {
     /** A warning for the whole time without space, however often the log is tried meanwhile. */
     private void retryWhenSpaceComes(WalFullException full) {
         if (!lacksSpace) {
-            LOG.warn("the write-ahead log has no space, writes wait until some comes back: {}", full.getMessage());
+            LOG.warn("the write-ahead log has no space; writes wait until space is freed: {}", full.getMessage());
             lacksSpace = true;
         }
         if (!retrying) {

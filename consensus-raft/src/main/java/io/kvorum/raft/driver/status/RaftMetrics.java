@@ -21,13 +21,13 @@ public final class RaftMetrics {
         this.metrics = metrics;
         leaderChanges = metrics.counter("etcd_server_leader_changes_seen_total", "The number of leader changes seen.");
         droppedMessages = metrics.counter(
-                "kvorum_raft_messages_dropped_total", "Messages of other members that found the mailbox full.");
+                "kvorum_raft_messages_dropped_total", "Number of peer messages dropped because the queue was full.");
         refusedMessages = metrics.counter(
                 "kvorum_raft_messages_refused_total",
-                "Messages that were dropped because no member in order can have sent them.");
+                "Number of peer messages dropped as invalid, because no correct member could have sent them.");
         droppedPromises = metrics.counter(
                 "kvorum_raft_promises_dropped_total",
-                "Votes and acknowledgements that were dropped because too many waited for the log.");
+                "Number of votes and acknowledgements dropped because too many were waiting for the log.");
         lateHeartbeats = metrics.counter(
                 "etcd_server_heartbeat_send_failures_total",
                 "The total number of leader heartbeat send failures (likely overloaded from slow disk).");
@@ -56,31 +56,32 @@ public final class RaftMetrics {
         // A gauge, so that the lane that ticks is the only writer.
         metrics.gauge(
                 "kvorum_raft_ticks_total",
-                "Heartbeat intervals that the timer of this member has counted.",
+                "Number of heartbeat intervals (ticks) counted by this member's timer.",
                 status::ticks);
         metrics.gauge(
                 "kvorum_raft_leader_wait_ticks",
-                "Heartbeat intervals between the last word of the former leader, or the start, and the present leader.",
+                "Heartbeat intervals from the last message of the previous leader, or from startup, until"
+                        + " the current leader was known.",
                 status::leaderWaitTicks);
         metrics.gauge(
                 "kvorum_raft_pending_bytes",
-                "Size of the entries in memory that were not handed out for applying yet.",
+                "Size of the entries in memory that have not been delivered to the state machine yet.",
                 status::pendingBytes);
         metrics.gauge(
                 "kvorum_raft_log_lacks_space",
-                "Whether the log has no room for clients' commands. 1 if so, 0 otherwise.",
+                "1 if the log has no space for client commands, 0 otherwise.",
                 () -> status.troubles().logLacksSpace() ? 1 : 0);
         metrics.gauge(
                 "kvorum_raft_log_stalled",
-                "Whether nothing became durable in the log for an election timeout although something waits. 1 if so, 0 otherwise.",
+                "1 if the log has pending writes but completed no sync for an election timeout, 0 otherwise.",
                 () -> status.troubles().logStalled() ? 1 : 0);
         metrics.gauge(
                 "kvorum_raft_members_silent",
-                "On a leader: members that have not answered for three election timeouts.",
+                "On the leader: number of members that have not responded for three election timeouts.",
                 () -> status.troubles().silent().size());
         metrics.gauge(
                 "kvorum_raft_members_behind",
-                "On a leader: members that are far behind and do not catch up.",
+                "On the leader: number of members that are far behind and not catching up.",
                 () -> status.troubles().behind().size());
     }
 

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kvorum-utl</artifactId>
   <name>Kvorum utl</name>
-  <description>kvorumutl: the commands of etcdutl and more, for data directories that no member uses and for snapshot files.</description>
+  <description>kvorumutl: the commands of etcdutl and more, for the data directories of stopped members and for snapshot files.</description>
 
   <dependencies>
     <!-- Command lines are read and answered as those of kvorumctl -->

@@ -78,11 +78,11 @@ final class RestoreCommandTest {
 
     @Test
     void f6_aChecksumThatIsMissingOrWrongIsTold() throws IOException {
-        assertRefused("has no checksum: it is a copy of a data file", List.of(file(image())));
+        assertRefused("has no checksum: it is a copy of a database file", List.of(file(image())));
         byte[] damaged = snapshot.clone();
         damaged[damaged.length / 2] ^= 1;
         assertRefused("is damaged: its checksum is wrong", List.of(file(damaged)));
-        String hint = "is damaged: its checksum is cut off, or has something behind it";
+        String hint = "is damaged: its checksum is truncated or followed by extra bytes";
         assertRefused(hint, List.of(file(Arrays.copyOf(snapshot, snapshot.length - 5))));
         assertRefused(hint, List.of(file(Arrays.copyOf(snapshot, snapshot.length + 5))));
     }
@@ -108,8 +108,8 @@ final class RestoreCommandTest {
         assertRefused("this is not an etcd snapshot", List.of(letter));
         assertRefused("this is not an etcd snapshot", List.of(letter, "--skip-hash-check"));
         assertRefused("file is empty: the snapshot was not written", List.of(file(new byte[0])));
-        assertRefused("there is no file " + directory.resolve("none"), List.of(directory.resolve("none") + ""));
-        assertRefused(directory + " is a directory. A snapshot is the file", List.of(directory.toString()));
+        assertRefused("file " + directory.resolve("none") + " does not exist", List.of(directory.resolve("none") + ""));
+        assertRefused(directory + " is a directory. Specify a file written by", List.of(directory.toString()));
     }
 
     @Test
@@ -118,7 +118,7 @@ final class RestoreCommandTest {
         try (GZIPOutputStream packer = new GZIPOutputStream(packed)) {
             packer.write(snapshot);
         }
-        assertRefused("is packed by gzip: unpack it first", List.of(file(packed.toByteArray())));
+        assertRefused("is compressed with gzip: decompress it first", List.of(file(packed.toByteArray())));
     }
 
     /** As guides and scripts for etcd have it. */

@@ -24,7 +24,7 @@ public final class Commands {
      * @param program the name by which it was called; etcdutl has fewer commands than kvorumutl
      */
     public static Command of(String program) {
-        return new Command(program, "", "Works on snapshot files, and on data of members that do not run")
+        return new Command(program, "", "Offline tool for snapshot files and the data directories of stopped members")
                 .withBelow(Work.TIMEOUT, Work.FORMAT)
                 .has(
                         Completion.command(),
@@ -35,7 +35,7 @@ public final class Commands {
                         MoveData.command(),
                         SalvageCommand.command(),
                         Snapshot.command(),
-                        new Command("version", "", "Shows the version of this program").runs(Commands::version));
+                        new Command("version", "", "Prints the version").runs(Commands::version));
     }
 
     private static void version(CommandLine line, Invocation invocation) {

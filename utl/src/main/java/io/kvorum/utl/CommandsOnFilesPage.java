@@ -11,12 +11,12 @@ public final class CommandsOnFilesPage {
         String page = CommandsPage.of(Commands.of("kvorumutl"), """
                 # Commands for files
 
-                `kvorumutl` works on data directories that no member uses, and on snapshot files of Kvorum and etcd. It needs no server.
-                A link to it with the name `etcdutl` has the commands of etcdutl 3.7 only, and does what these do:
-                flags marked † are unknown there.
+                `kvorumutl` works offline, on the data directories of stopped members and on snapshot files of Kvorum and etcd.
+                When invoked through a link named `etcdutl`, it offers only the commands of etcdutl 3.7 and behaves like them:
+                flags marked † are not available there.
 
-                A directory in use is refused with the process that has it. Nothing is changed but what a command is for: `snapshot status`,
-                `hashkv` and `inspect` write nothing at all.
+                If a directory is in use, the command fails and names the process. These commands are read-only: `snapshot status`,
+                `hashkv` and `inspect`.
 
                 """, "");
         // Both programs have some commands alike.

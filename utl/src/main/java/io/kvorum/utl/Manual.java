@@ -11,9 +11,9 @@ public final class Manual {
     private static final String PROGRAM = "kvorumutl";
 
     private static final String DESCRIPTION = """
-            Works on data directories that no member uses, and on snapshot files of Kvorum and etcd. It needs no server. A directory in
-            use is refused with the process that has it. Called by the name etcdutl, for instance by a link, it has the commands of
-            etcdutl 3.7 only, and does what these do.
+            Works offline, on the data directories of stopped members and on snapshot files of Kvorum and etcd. If a directory is in
+            use, the command fails and names the process. When invoked as etcdutl, for example through a link, it offers only the
+            commands of etcdutl 3.7 and behaves like them.
 
               kvorumutl inspect default.etcd
               kvorumutl snapshot restore backup.db --data-dir=restored.etcd
@@ -21,11 +21,11 @@ public final class Manual {
 
     private static final List<String> MORE = List.of("""
             environment
-            KVORUMUTL_JAVA_OPTS: more flags for the Java that runs the program. JAVA_HOME: which Java that is. NO_COLOR: no colours.
+            KVORUMUTL_JAVA_OPTS: additional JVM options. JAVA_HOME: the Java installation to use. NO_COLOR: disables colours.
             """, """
             exit status
-            0 if the command has done its work, 1 if it cannot, 4 for what is not supported, 128 for wrong arguments, 130 if it was
-            interrupted: then what it had written is taken away.
+            0 on success, 1 on failure, 4 for an unsupported feature, 128 for invalid arguments, 130 if the command was
+            interrupted; partial output is then removed.
             """, "see also\nkvorumctl(1), kvorum(8)");
 
     private Manual() {}

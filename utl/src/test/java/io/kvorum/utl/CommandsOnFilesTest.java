@@ -199,8 +199,8 @@ final class CommandsOnFilesTest {
         assertThat(run("kvorumutl", "inspect", "snap.db", "leases", "--prefix=d", "-w", "json"))
                 .isEqualTo(new Result("", "", 0));
         assertThat(run("kvorumutl", "inspect", "snap.db", "log"))
-                .isEqualTo(new Result(
-                        "", "Error: a snapshot has no log; only the data directory of a member has one\n", 1));
+                .isEqualTo(
+                        new Result("", "Error: a snapshot file has no log; topic log requires a data directory\n", 1));
         assertThat(run("etcdutl", "inspect", "snap.db").error()).startsWith("Error: unknown command \"inspect\"");
     }
 }

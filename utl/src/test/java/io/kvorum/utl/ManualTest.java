@@ -18,7 +18,7 @@ final class ManualTest {
         Manual.main(new String[] {directory.toString(), "1.2", "2026-01-01T00:00:00Z"});
         assertThat(Files.readString(directory.resolve("man1/kvorumutl.1")))
                 .startsWith(
-                        ".TH KVORUMUTL 1 2026-01-01 \"Kvorum 1.2\" Kvorum\n.SH \"NAME\"\nkvorumutl \\- works on snapshot files")
+                        ".TH KVORUMUTL 1 2026-01-01 \"Kvorum 1.2\" Kvorum\n.SH \"NAME\"\nkvorumutl \\- offline tool for snapshot files")
                 .contains(".SS \"snapshot restore\"\n", ".SS \"salvage\"\n.B kvorumutl salvage\n<directory>\n")
                 .contains("\n.B \\-o, \\-\\-output=STRING\n")
                 .endsWith(".SH \"SEE ALSO\"\nkvorumctl(1), kvorum(8)\n");

@@ -99,7 +99,7 @@ public final class DataDirectory implements AutoCloseable {
                     + " (etcdctl snapshot save) and restore it into a new directory (kvorum restore FILE)");
         }
         if (FormerLayout.hasLostIdentity(directory) || MemberPlaces.holdsFiles(places.of("storage"))) {
-            throw new ComponentException(directory + " holds data of a member, but its file " + MemberPlaces.IDENTITY
+            throw new ComponentException(directory + " contains member data, but its file " + MemberPlaces.IDENTITY
                     + " is missing. Restore that file, choose another directory with --data-dir, or recover the data with"
                     + " 'kvorumutl salvage " + directory + " --output=NEW_DIR'");
         }
@@ -177,8 +177,8 @@ public final class DataDirectory implements AutoCloseable {
     /** @throws ComponentException if a restoration failed or was cut short here, and the data are not whole */
     public void requireRestored() {
         if (Files.exists(places.restoring())) {
-            throw new ComponentException("a snapshot was not restored to its end in " + directory
-                    + ", so its data are missing. Delete " + places.member() + " and run kvorum restore again");
+            throw new ComponentException("a snapshot restore was interrupted in " + directory
+                    + ", so the data is incomplete. Delete " + places.member() + " and run kvorum restore again");
         }
     }
 
@@ -207,11 +207,11 @@ public final class DataDirectory implements AutoCloseable {
     private static ComponentException inaccessible(Path directory, IOException failure) {
         String reason = failure.toString();
         if (failure instanceof FileAlreadyExistsException) {
-            reason = "there is a file of this name";
+            reason = "a file with this name exists";
         } else if (failure instanceof AccessDeniedException) {
             reason = "permission denied";
         } else if (failure instanceof FileSystemException refused) {
-            reason = refused.getReason() == null ? "it cannot be made there" : refused.getReason();
+            reason = refused.getReason() == null ? "it cannot be created" : refused.getReason();
         }
         return new ComponentException("cannot access data directory " + directory + ": " + reason, failure);
     }
@@ -263,7 +263,7 @@ public final class DataDirectory implements AutoCloseable {
             return mode.isEmpty() || mode.equals("rwx------")
                     ? List.of()
                     : List.of("data directory " + directory + " has mode " + mode
-                            + "; rwx------ (0700) keeps others out");
+                            + "; set it to rwx------ (0700) to deny other users access");
         } catch (IOException failure) {
             throw inaccessible(directory, failure);
         }

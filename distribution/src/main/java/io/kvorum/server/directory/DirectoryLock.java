@@ -105,7 +105,7 @@ final class DirectoryLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException failure) {
-            throw new UncheckedIOException("the lock of the data directory cannot be given back", failure);
+            throw new UncheckedIOException("cannot release the lock on the data directory", failure);
         } finally {
             System.getProperties().remove(claim);
         }

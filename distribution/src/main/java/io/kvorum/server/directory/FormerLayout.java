@@ -168,7 +168,7 @@ final class FormerLayout {
         }
         if (MemberPlaces.holdsFiles(place)) {
             throw new ComponentException("both " + old + " and " + place
-                    + " hold data of this member; move the one away that is not needed, and start again");
+                    + " contain data of this member; move the obsolete one elsewhere and restart");
         }
         if (!mayMove.test(entry)
                 || isRelativeLink(old)

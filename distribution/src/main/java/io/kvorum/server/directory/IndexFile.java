@@ -74,7 +74,7 @@ final class IndexFile implements CheckpointFile {
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
             if (unsynced == 0 && draft.toFile().getUsableSpace() < reserveBytes) {
-                throw new IOException("less than " + (reserveBytes >> 20) + " MiB are free for " + draft);
+                throw new IOException("less than " + (reserveBytes >> 20) + " MiB of disk space is free for " + draft);
             }
             ByteBuffer bytes = ByteBuffer.wrap(source, offset, length);
             while (bytes.hasRemaining()) {

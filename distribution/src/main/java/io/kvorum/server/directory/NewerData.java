@@ -16,7 +16,7 @@ public final class NewerData {
                 // This one may have run here, too, before others of its cluster were newer.
                 String release = DataDirectory.lastRelease(directory)
                         .filter(last -> !last.equals(Release.own()))
-                        .map(last -> "start " + last + ", which has run in " + directory + " before, or a newer one")
+                        .map(last -> "start " + last + ", which last ran in " + directory + ", or a newer release")
                         .orElse("start the release that wrote it, or a newer one");
                 return Optional.of(cause.getMessage() + ": " + release);
             }

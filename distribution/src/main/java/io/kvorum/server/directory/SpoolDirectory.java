@@ -49,7 +49,7 @@ public final class SpoolDirectory implements SpoolFiles {
                     OwnerOnly.open(
                             file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE));
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot make the snapshot's file " + file, failure);
+            throw new UncheckedIOException("cannot create snapshot file " + file, failure);
         }
     }
 
@@ -58,7 +58,7 @@ public final class SpoolDirectory implements SpoolFiles {
         try {
             return Files.getFileStore(directory).getUsableSpace();
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot ask for the space left in " + directory, failure);
+            throw new UncheckedIOException("cannot determine the free space in " + directory, failure);
         }
     }
 
@@ -70,7 +70,7 @@ public final class SpoolDirectory implements SpoolFiles {
                 Files.deleteIfExists(file);
             }
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot clear the directory of snapshots " + directory, failure);
+            throw new UncheckedIOException("cannot clear the snapshot spool directory " + directory, failure);
         }
     }
 

@@ -89,8 +89,8 @@ public final class StoppedDirectory implements AutoCloseable {
         if (!Files.isDirectory(directory)) {
             throw new ComponentException(
                     Files.exists(directory)
-                            ? directory + " is no directory"
-                            : "there is no data directory " + directory);
+                            ? directory + " is not a directory"
+                            : "data directory " + directory + " does not exist");
         }
         MemberPlaces places = MemberPlaces.in(directory);
         requireReadable(directory);
@@ -132,8 +132,8 @@ public final class StoppedDirectory implements AutoCloseable {
         }
         return new ComponentException(
                 holdsRows(directory, places)
-                        ? directory + " holds data of a member, but its file " + MemberPlaces.IDENTITY + " is missing"
-                        : "there are no data of a member in " + directory);
+                        ? directory + " contains member data, but its file " + MemberPlaces.IDENTITY + " is missing"
+                        : "no member data found in " + directory);
     }
 
     /** Whose data these are. */

@@ -91,7 +91,7 @@ public final class UnfinishedMember implements AutoCloseable {
                     Files.deleteIfExists(each);
                 }
             } catch (IOException failure) {
-                throw new UncheckedIOException("cannot delete what was written to " + path, failure);
+                throw new UncheckedIOException("cannot remove the partial output in " + path, failure);
             }
         }
     }

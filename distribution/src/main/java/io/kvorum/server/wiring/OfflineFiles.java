@@ -43,8 +43,8 @@ public final class OfflineFiles implements MemberFiles {
         StoppedDirectory directory = await(place, access == Access.WRITE);
         try {
             if (directory.isCutShort()) {
-                throw new ComponentException("a snapshot was not restored to its end in " + place.directory()
-                        + ", so its data are missing; restore it again");
+                throw new ComponentException("a snapshot restore was interrupted in " + place.directory()
+                        + ", so the data is incomplete; restore it again");
             }
             return new OfflineMember(directory, configuration(partsOf(place, directory.identity())), access);
         } catch (RuntimeException failure) {

@@ -143,7 +143,7 @@ final class OfflineMember implements StoppedMember {
         try {
             return inPlace.get().orElseGet(ofCopy);
         } catch (RuntimeException failure) {
-            throw Contexts.asComponentException("the data cannot be read", failure, configuration);
+            throw Contexts.asComponentException("cannot read the member's data", failure, configuration);
         }
     }
 

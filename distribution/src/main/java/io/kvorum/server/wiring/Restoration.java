@@ -96,10 +96,10 @@ public final class Restoration {
             if (isFullDisk(failure)) {
                 throw new ComponentException(
                         "no space left on the disk of " + configuration.dataDirectory()
-                                + "; what was written is taken away",
+                                + "; the partial output was removed",
                         failure);
             }
-            throw Contexts.asComponentException("the member cannot be made", failure, configuration);
+            throw Contexts.asComponentException("cannot create the member", failure, configuration);
         }
     }
 
@@ -114,7 +114,7 @@ public final class Restoration {
 
     private static void requireWanted(UnfinishedMember member) {
         if (member.isUnwanted()) {
-            throw new EndedEarlyException("interrupted; what was written is taken away");
+            throw new EndedEarlyException("interrupted; the partial output was removed");
         }
     }
 
@@ -173,8 +173,7 @@ public final class Restoration {
     private void fill(StorageBackend storage, Membership founders, UnfinishedMember member) {
         try {
             if (!storage.limits().durable()) {
-                throw new ComponentException(
-                        "the storage forgets everything when the process ends; choose another one");
+                throw new ComponentException("the storage is not durable; choose another one with --storage");
             }
             new MarkedStorage(storage, EngineRows.ALL).replaceAll(new WantedRows(state.rows(founders), member));
             state.complete(storage, founders);
@@ -202,13 +201,13 @@ public final class Restoration {
                     || now - lastWell > TROUBLE_LIMIT.toNanos()) {
                 throw new ComponentException("the new member could not write its log"
                         + (troubles.isEmpty() ? "" : ": " + String.join(", ", troubles))
-                        + "; what was written is taken away");
+                        + "; the partial output was removed");
             }
             try {
                 Thread.sleep(LOOK_INTERVAL.toMillis());
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
-                throw new ComponentException("interrupted while the log was written", interrupted);
+                throw new ComponentException("interrupted while writing the log", interrupted);
             }
         }
     }

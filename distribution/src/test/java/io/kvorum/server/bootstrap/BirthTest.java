@@ -151,7 +151,7 @@ final class BirthTest {
         restored();
         assertThatThrownBy(this::birth)
                 .isInstanceOf(ComponentException.class)
-                .hasMessageContaining("a snapshot was not restored to its end in " + directory.root())
+                .hasMessageContaining("a snapshot restore was interrupted in " + directory.root())
                 .hasMessageContaining("Delete " + directory.root().resolve("member"));
         restored();
         directory.reach(Stage.STARTED);

@@ -60,8 +60,8 @@ final class DataDirectoryTest {
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-x---"));
         try (DataDirectory opened = open()) {
             assertThat(opened.warnings())
-                    .containsExactly(
-                            "data directory " + data + " has mode rwxr-x---; rwx------ (0700) keeps others out");
+                    .containsExactly("data directory " + data
+                            + " has mode rwxr-x---; set it to rwx------ (0700) to deny other users access");
         }
     }
 
@@ -189,7 +189,7 @@ final class DataDirectoryTest {
         assertThatThrownBy(this::open)
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContainingAll(
-                        "holds data of a member, but its file kvorum.identity is missing", "kvorumutl salvage");
+                        "contains member data, but its file kvorum.identity is missing", "kvorumutl salvage");
     }
 
     @Test
@@ -263,7 +263,7 @@ final class DataDirectoryTest {
         assertThatThrownBy(this::open)
                 .isInstanceOf(ComponentException.class)
                 .hasMessage(
-                        "cannot access data directory " + parent.resolve("data") + ": there is a file of this name");
+                        "cannot access data directory " + parent.resolve("data") + ": a file with this name exists");
     }
 
     @Test

@@ -36,7 +36,7 @@ class IndexFileTest {
 
         assertThatThrownBy(() -> append(file, 1))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("MiB are free");
+                .hasMessageContaining("MiB of disk space is free");
     }
 
     private static void append(IndexFile file, int content) throws IOException {

@@ -27,7 +27,7 @@ final class NewerDataTest {
                 .isInstanceOf(ComponentException.class)
                 .hasMessage(data.resolve("member/kvorum.identity")
                         + " has format 4, which this release does not know: start Kvorum 0.9.0 (data version 12), which"
-                        + " has run in " + data + " before, or a newer one");
+                        + " last ran in " + data + ", or a newer release");
     }
 
     @Test

@@ -61,9 +61,9 @@ final class StoppedDirectoryTest {
 
     @Test
     void whatIsNoMembersDirectoryIsCalledWhatItIs() throws IOException {
-        assertRefused(home.resolve("none"), "there is no data directory " + home.resolve("none"));
-        assertRefused(home, "there are no data of a member in " + home);
-        assertRefused(Files.writeString(home.resolve("file"), ""), home.resolve("file") + " is no directory");
+        assertRefused(home.resolve("none"), "data directory " + home.resolve("none") + " does not exist");
+        assertRefused(home, "no member data found in " + home);
+        assertRefused(Files.writeString(home.resolve("file"), ""), home.resolve("file") + " is not a directory");
         Path etcd = home.resolve("etcd");
         Files.createDirectories(etcd.resolve("member/wal"));
         Files.writeString(etcd.resolve("member/wal/0.wal"), "");
@@ -71,6 +71,6 @@ final class StoppedDirectoryTest {
         Files.createDirectories(data.resolve("member/storage"));
         Files.writeString(data.resolve("member/storage/rows"), "");
         Files.delete(data.resolve("member/kvorum.identity"));
-        assertRefused(data, "holds data of a member, but its file kvorum.identity is missing");
+        assertRefused(data, "contains member data, but its file kvorum.identity is missing");
     }
 }

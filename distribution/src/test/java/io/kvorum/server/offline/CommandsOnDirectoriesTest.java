@@ -61,7 +61,7 @@ final class CommandsOnDirectoriesTest {
     void salvageSaysWhatItMadeAndWhatIsLost() throws IOException {
         Path damaged = copy();
         assertThat(salvage("").out()).matches("""
-                        made new for member [0-9a-f]+ of cluster [0-9a-f]+ at revision 8, from the storage
+                        created new for member [0-9a-f]+ of cluster [0-9a-f]+ at revision 8, from the storage
                         no data loss detected
                         """);
         delete(directory.resolve("new"));
@@ -69,13 +69,13 @@ final class CommandsOnDirectoriesTest {
         assertThat(salvage("").out()).endsWith("""
                         , from the storage
                         lost:
-                          what the log had behind the rows, as there is no log: up to ten seconds of changes
+                          all changes after the last flush of the storage, because there is no log (see --wal-dir)
                         """);
         delete(directory.resolve("new"));
         assertThat(salvage(" --write-out=json").out())
                 .matches("\\{\"made\":\"new\",\"member\":\"[0-9a-f]+\",\"cluster\":\"[0-9a-f]+\",\"revision\":8,"
                         + "\"from\":\"the storage\",\"losses\":1}\n"
-                        + "\\{\"lost\":\"end\",\"after\":\\d+,\"text\":\"what the log had [^\"]+\"}\n");
+                        + "\\{\"lost\":\"end\",\"after\":\\d+,\"text\":\"all changes after [^\"]+\"}\n");
     }
 
     @Test
@@ -85,15 +85,15 @@ final class CommandsOnDirectoriesTest {
         delete(damaged.resolve("member/storage"));
         CommandRun refused = salvage("");
         assertThat(refused.error())
-                .startsWith("Error: nothing can be rescued: the storage is empty")
-                .endsWith("If there is a snapshot, name it with --snapshot\n");
+                .startsWith("Error: no data can be recovered: the storage is empty")
+                .endsWith("If you have a snapshot, pass it with --snapshot\n");
         assertThat(refused.status()).isEqualTo(1);
         assertThat(directory.resolve("new")).doesNotExist();
         Files.copy(shared.resolve("backup.db"), directory.resolve("backup.db"));
         assertThat(salvage(" --snapshot=backup.db").out()).endsWith("""
                          at revision 7, from backup.db
                         lost:
-                          all that was changed after the snapshot, also users and roles, as there is no log
+                          all changes after the snapshot, including users and roles, because there is no log (see --wal-dir)
                         """);
         delete(directory.resolve("new"));
         Files.move(directory.resolve("backup.db"), damaged.resolve("backup.db"));
@@ -107,7 +107,7 @@ final class CommandsOnDirectoriesTest {
         delete(copy().resolve("member").resolve(lost));
         assertThat(salvage(" --without-users").out())
                 .contains(
-                        "users and roles, as --without-users says: everybody may do everything until they are added\n");
+                        "users and roles, because of --without-users: authentication is disabled until you add them and enable it\n");
         try (Kvorum server = Kvorum.embedded()
                 .dataDirectory(directory.resolve("new"))
                 .port(0)
@@ -174,14 +174,14 @@ final class CommandsOnDirectoriesTest {
         assertThat(CommandRun.utl(directory, command + " -o file"))
                 .isEqualTo(new CommandRun("", "Error: file is a file; choose a new directory\n", 1));
         assertThat(CommandRun.utl(directory, command))
-                .isEqualTo(new CommandRun("", "Error: name the directory to make with --output\n", 1));
+                .isEqualTo(new CommandRun("", "Error: specify the directory to create with --output\n", 1));
         Files.writeString(damaged.resolve("member/wal/FORMAT"), "kvorum-wal-chronicle 9 0123456789abcdef\n");
         Files.writeString(damaged.resolve("member/kvorum.release"), "Kvorum 9.0.0 (data version 12)\n");
         assertThat(CommandRun.utl(directory, command + " -o new"))
                 .isEqualTo(new CommandRun(
                         "",
                         "Error: the log in damaged/member/wal has format 9, which this release does not know: start"
-                                + " Kvorum 9.0.0 (data version 12), which has run in damaged before, or a newer one\n",
+                                + " Kvorum 9.0.0 (data version 12), which last ran in damaged, or a newer release\n",
                         1));
         assertThat(directory).isDirectoryNotContaining("glob:**new*");
     }
@@ -192,13 +192,13 @@ final class CommandsOnDirectoriesTest {
         copy();
         String line = "migrate --target-version=3.6 --data-dir=";
         CommandRun run = CommandRun.utl(directory, line + "damaged");
-        assertThat(run.error()).matches("storage version up-to-date: member [0-9a-f]+ has data of Kvorum, .* 3.6\n");
+        assertThat(run.error()).matches("storage version up-to-date: member [0-9a-f]+ uses Kvorum's format, .* 3.6\n");
         assertThat(run.out()).isEmpty();
         assertThat(run.status()).isZero();
         assertThat(CommandRun.utl(directory, "migrate damaged --output=etcd").status())
                 .isZero();
         CommandRun ofEtcd = CommandRun.utl(directory, line + "etcd");
-        assertThat(ofEtcd.error()).startsWith("Error: etcd has data of etcd, whose version its own etcdutl changes.");
+        assertThat(ofEtcd.error()).startsWith("Error: etcd is a data directory of etcd; use etcd's own etcdutl");
         assertThat(ofEtcd.status()).isEqualTo(1);
     }
 
@@ -221,7 +221,7 @@ final class CommandsOnDirectoriesTest {
                     }
                 }))
                 .isInstanceOf(EndedEarlyException.class)
-                .hasMessage("interrupted; what was written is taken away");
+                .hasMessage("interrupted; the partial output was removed");
         assertThat(made).doesNotExist();
     }
 

@@ -142,8 +142,7 @@ final class SalvageTest {
                     .isEqualTo(before)
                     .contains("value 150 of 400", "later");
         }
-        assertThat(result.losses())
-                .anyMatch(loss -> loss.sentence().contains(", but for those that the snapshot has: keys"));
+        assertThat(result.losses()).anyMatch(loss -> loss.sentence().contains(", except those in the snapshot: keys"));
     }
 
     /** There, and with it others of its page; the log, which has them too, is deleted. */
@@ -200,7 +199,7 @@ final class SalvageTest {
                 requireListed(now, result, what.toString());
                 rescued++;
             } catch (ComponentException nothingLeft) {
-                assertThat(nothingLeft).as(what.toString()).hasMessageContaining("nothing can be rescued");
+                assertThat(nothingLeft).as(what.toString()).hasMessageContaining("no data can be recovered");
                 assertThat(directory.resolve("new")).doesNotExist();
             }
             assertThat(hashes(damaged)).as(what.toString()).isEqualTo(before);

@@ -59,8 +59,8 @@ final class OfflineToolIT {
         try (SmallDisk disk = SmallDisk.mount(home.resolve("disk"), 3)) {
             assertThat(run(PROGRAM, "migrate", "old", "--output=disk/new", "--storage=mapdb"))
                     .isEqualTo(new Result(
-                            "Error: the new member could not write its log: the write-ahead log has no space; what was"
-                                    + " written is taken away\n",
+                            "Error: the new member could not write its log: the write-ahead log has no space; the partial"
+                                    + " output was removed\n",
                             1));
             disk.fill();
             Result toEtcd = run(PROGRAM, "migrate", "old", "--output=disk/new");

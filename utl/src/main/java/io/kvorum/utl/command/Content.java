@@ -56,15 +56,15 @@ final class Content {
 
     private void change(Bytes row, Bytes value) {
         if (row.length() < REVISION_BYTES) {
-            throw new ComponentException(
-                    "the file is damaged: the row " + row + " of the history is under no revision");
+            throw new ComponentException("the file is damaged: history row " + row + " has an invalid revision");
         }
         revision = row.toByteBuffer().getLong();
         Bytes key;
         try {
             key = Bytes.wrap(KeyValue.parseFrom(value.toByteBuffer()).getKey().toByteArray());
         } catch (InvalidProtocolBufferException damaged) {
-            throw new ComponentException("the file is damaged: the change at revision " + revision + " does not parse");
+            throw new ComponentException(
+                    "the file is damaged: the change at revision " + revision + " cannot be parsed");
         }
         if (row.length() > REVISION_BYTES && row.get(REVISION_BYTES) == 't') {
             living.remove(key);

@@ -32,11 +32,11 @@ public final class Defrag {
 
     /** The command. */
     public static Command command() {
-        return new Command("defrag", "", "Gives the disk back what deleted rows of a data directory had")
+        return new Command("defrag", "", "Defragments the storage of a stopped member")
                 .describe(
-                        "Writes the rows of a member that does not run anew, without the space between them. The old ones are there\n"
-                                + "until the new ones are whole, so there has to be space for both.")
-                .with(Flag.string(DIRECTORY, "data directory of a member that does not run"))
+                        "Rewrites the storage of a stopped member to return unused space to the file system. The old files are kept\n"
+                                + "until the new ones are complete, so the disk needs space for both.")
+                .with(Flag.string(DIRECTORY, "data directory of a stopped member"))
                 .runs(new Work(Defrag::run));
     }
 
@@ -79,10 +79,11 @@ public final class Defrag {
             } catch (TimeoutException atWork) {
                 look.run();
             } catch (ExecutionException failed) {
-                throw new ComponentException("the rows are as they were: " + reason(failed), failed);
+                throw new ComponentException(
+                        "defragmentation failed, and the data is unchanged: " + reason(failed), failed);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
-                throw new ComponentException("interrupted; the rows are as they were", interrupted);
+                throw new ComponentException("interrupted; the data is unchanged", interrupted);
             }
         }
     }

@@ -17,13 +17,16 @@ public final class HashKv {
 
     /** The command. */
     public static Command command() {
-        return new Command("hashkv", "<filename>", "Shows the hash of the history of the keys in a file")
+        return new Command(
+                        "hashkv",
+                        "<filename>",
+                        "Prints the hash of the key-value history in a snapshot file or data directory")
                 .describe("""
-                        Shows the hash of the keys' history up to a revision, that revision, and the one of the last compaction:
-                        of a snapshot file of etcd or Kvorum, or of the data directory of a member that does not run.
-                        "endpoint hashkv" shows the same of a member that runs. Nothing there is changed.\
+                        Prints the hash of the key-value history up to a revision, that revision, and the compaction revision.
+                        Reads a snapshot file of etcd or Kvorum, or the data directory of a stopped member, without modifying it.
+                        For a running member, use "kvorumctl endpoint hashkv".\
                         """)
-                .with(Flag.number("rev", "newest revision that counts; 0 for the latest"))
+                .with(Flag.number("rev", "highest revision to hash; 0 for the latest"))
                 .runs(new Work(HashKv::run));
     }
 

@@ -19,53 +19,53 @@ public final class Snapshot {
 
     /** The command with those below it. */
     public static Command command() {
-        return new Command("snapshot", "", "Shows and restores snapshots")
+        return new Command("snapshot", "", "Inspects and restores snapshot files")
                 .has(
                         new Command(
                                         "restore",
                                         "<filename> --data-dir {output dir} [options]",
-                                        "Makes the data directory of a new member from a snapshot file")
+                                        "Restores a snapshot file into the data directory of a new member")
                                 .with(restoreFlags())
                                 .runs(new Work(new Restore())),
-                        new Command("status", "<filename>", "Shows what a snapshot file, or a data directory, holds")
+                        new Command("status", "<filename>", "Prints a summary of a snapshot file or data directory")
                                 .describe(
-                                        "Shows hash, revision, number of keys, size and version of a snapshot file of etcd or Kvorum,\n"
-                                                + "or of the data directory of a member that does not run. Nothing there is changed.")
+                                        "Prints the hash, revision, number of keys, size and version of a snapshot file of etcd or Kvorum,\n"
+                                                + "or of the data directory of a stopped member, without modifying it.")
                                 .runs(new Work(Snapshot::status)));
     }
 
     private static Flag[] restoreFlags() {
         return new Flag[] {
-            Flag.string("data-dir", "directory to make; that of the name with .etcd if none is given"),
-            Flag.string("wal-dir", "directory for the log, if it is to be outside of the data directory"),
+            Flag.string("data-dir", "data directory to create; defaults to <name>.etcd"),
+            Flag.string("wal-dir", "directory for the write-ahead log, if it is to be outside the data directory"),
             Flag.string("name", "default", "name of the new member"),
             Flag.string(
                     "initial-cluster",
                     "default=http://localhost:2380",
-                    "members of the new cluster: name=URL, with commas"),
-            Flag.string("initial-cluster-token", "etcd-cluster", "token that tells the new cluster from others"),
+                    "members of the new cluster, as comma-separated name=URL pairs"),
             Flag.string(
-                    "initial-advertise-peer-urls",
-                    "http://localhost:2380",
-                    "where the other members reach the new one"),
+                    "initial-cluster-token",
+                    "etcd-cluster",
+                    "token that distinguishes the new cluster from other clusters"),
+            Flag.string(
+                    "initial-advertise-peer-urls", "http://localhost:2380", "peer URLs that the new member advertises"),
             Flag.bool(
-                    "skip-hash-check",
-                    "take a file without a checksum, such as member/snap/db of an etcd that is stopped"),
+                    "skip-hash-check", "skip the checksum verification; required for member/snap/db of a stopped etcd"),
             new Flag(
                     "initial-memory-map-size",
                     '\0',
                     Kind.UINT,
                     "10737418240",
-                    "for etcd's storage; without effect",
+                    "accepted for compatibility with etcdutl; has no effect",
                     false),
             new Flag(
                     "bump-revision",
                     '\0',
                     Kind.UINT,
                     "0",
-                    "raise the revision by this number, for clients that have seen later ones",
+                    "increase the revision by this amount, for clients that have seen later revisions",
                     false),
-            Flag.bool("mark-compacted", "compact all that is before; goes together with --bump-revision")
+            Flag.bool("mark-compacted", "mark all earlier revisions as compacted; required with --bump-revision")
         };
     }
 

@@ -27,12 +27,12 @@ public final class Work implements Action {
             '\0',
             Flag.Kind.DURATION,
             "10s",
-            "time to wait for a data directory that is in use; 0 for ever",
+            "timeout for locking a data directory that is in use; 0 waits indefinitely",
             false);
 
     /** The format of what is printed. */
     public static final Flag FORMAT = Flag.string(
-                    "write-out", "simple", "how to print: fields, json, protobuf, simple or table")
+                    "write-out", "simple", "output format: fields, json, protobuf, simple or table")
             .letter('w');
 
     /** What shells show for a program that was ended by Ctrl-C. */

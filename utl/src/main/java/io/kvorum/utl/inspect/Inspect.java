@@ -24,28 +24,28 @@ public final class Inspect {
         return new Command(
                         "inspect",
                         "<directory or file> [log] [rows] [members] [users] [leases]",
-                        "Shows what a data directory or a snapshot file holds")
+                        "Prints the contents of a data directory or snapshot file")
                 .describe("""
-                        Shows what is in the data directory of a member that does not run, or in a snapshot file, and changes nothing
-                        there. Without a topic it gives an overview.
+                        Prints the contents of a stopped member's data directory, or of a snapshot file, without modifying
+                        it. Without a topic it prints an overview.
 
                           kvorumutl inspect n1.etcd
                           kvorumutl inspect n1.etcd log --index=120:140
                           kvorumutl inspect backup.db rows --prefix=/registry/ --revision=5000: -w json
 
-                        Topics: log (entries, of a directory only), rows (each change of a key that is still in the history), members
+                        Topics: log (Raft entries; directories only), rows (every key revision that is not compacted), members
                         (with alarms), users (with roles; passwords are never shown), leases (with their keys).
 
-                        With -w json each line is an object. Its member "kind" is directory, log, state, entry, put, deletion, member,
-                        removed, alarm, user, role or lease; keys and values are base64, ids hexadecimal texts. A member that says
-                        nothing is left out, and later releases may add some.\
+                        With -w json each line is an object. Its field "kind" is directory, log, state, entry, put, deletion, member,
+                        removed, alarm, user, role or lease; keys and values are base64, ids are hexadecimal strings. Empty fields
+                        are omitted, and later releases may add fields.\
                         """)
                 .with(
-                        Flag.string("index", "entries of the log from:to, both included, or a single one"),
-                        Flag.string("revision", "rows of the revisions from:to, both included, or of a single one"),
-                        Flag.string("key", "only what is about this key"),
-                        Flag.string("prefix", "only what is about keys that begin so"),
-                        Flag.string("wal-dir", "where the log is, if it is outside of the data directory"))
+                        Flag.string("index", "log index, or inclusive range from:to, to print"),
+                        Flag.string("revision", "revision, or inclusive range from:to, to print"),
+                        Flag.string("key", "print only items that involve this key"),
+                        Flag.string("prefix", "print only items that involve keys with this prefix"),
+                        Flag.string("wal-dir", "directory of the write-ahead log, if it is outside the data directory"))
                 .runs(new Work(Inspect::run))
                 .ours();
     }
@@ -56,7 +56,8 @@ public final class Inspect {
         List<String> topics = words.subList(1, words.size());
         for (String topic : topics) {
             Failure.require(
-                    TOPICS.contains(topic), "there is no topic " + topic + "; known are: " + String.join(", ", TOPICS));
+                    TOPICS.contains(topic),
+                    "unknown topic " + topic + "; valid topics are: " + String.join(", ", TOPICS));
         }
         Lines lines = new Lines(line.text(Work.FORMAT.name()), invocation.out());
         Span indexes = Span.of("index", line.text("index"));
@@ -84,7 +85,7 @@ public final class Inspect {
     private static StoppedMember memberOf(Source source) {
         StoppedMember member = source.member();
         if (member == null) {
-            throw new ComponentException("a snapshot has no log; only the data directory of a member has one");
+            throw new ComponentException("a snapshot file has no log; topic log requires a data directory");
         }
         return member;
     }

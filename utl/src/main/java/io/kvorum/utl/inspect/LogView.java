@@ -28,8 +28,8 @@ final class LogView {
     void show(StoppedMember member) {
         EntryReader reader = member.consensus()
                 .entryReader(Math.max(0, indexes.from() - 1), this::show)
-                .orElseThrow(() -> new ComponentException("the consensus algorithm "
-                        + member.identity().consensus() + " does not tell what its log holds"));
+                .orElseThrow(() -> new ComponentException("the consensus plug-in "
+                        + member.identity().consensus() + " does not support reading its log offline"));
         member.readLog(reader);
         isCommitted = false;
         reader.end();

@@ -16,7 +16,7 @@ record Span(long from, long to) {
     static Span of(String flag, String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw Failure.badArguments("--" + flag + " takes a number or a range such as 5:9, and not " + text);
+            throw Failure.badArguments("--" + flag + " expects a number or a range such as 5:9, but got " + text);
         }
         long from = parts.group(1).isEmpty() ? 0 : Long.parseLong(parts.group(1));
         if (parts.group(2) == null) {

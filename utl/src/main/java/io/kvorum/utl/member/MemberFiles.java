@@ -15,7 +15,8 @@ public interface MemberFiles {
     static MemberFiles ofServer() {
         return ServiceLoader.load(MemberFiles.class)
                 .findFirst()
-                .orElseThrow(() -> new ComponentException("the server's libraries are missing beside this program"));
+                .orElseThrow(() -> new ComponentException(
+                        "the server's libraries are missing from this program's lib directory; reinstall Kvorum"));
     }
 
     /** What is done with a directory. */

@@ -27,13 +27,13 @@ public record NewMember(Path directory, List<String> settings, boolean isNewClus
     /** What says so. */
     public static Flag[] flags() {
         return new Flag[] {
-            Flag.string(OUTPUT, "directory to make").letter('o'),
-            Flag.string("storage", "storage of the new member, if not the default one"),
-            Flag.string("wal", "write-ahead log of the new member, if not the default one"),
+            Flag.string(OUTPUT, "data directory to create").letter('o'),
+            Flag.string("storage", "storage plug-in of the new member, if not the default"),
+            Flag.string("wal", "write-ahead log plug-in of the new member, if not the default"),
             Flag.string("name", "for a new cluster: name of the new member"),
-            Flag.string("initial-cluster", "for a new cluster: its members, name=URL, with commas"),
-            Flag.string("initial-cluster-token", "for a new cluster: token that tells it from others"),
-            Flag.string("initial-advertise-peer-urls", "for a new cluster: where others reach the new member")
+            Flag.string("initial-cluster", "for a new cluster: its members, as comma-separated name=URL pairs"),
+            Flag.string("initial-cluster-token", "for a new cluster: token that distinguishes it from other clusters"),
+            Flag.string("initial-advertise-peer-urls", "for a new cluster: peer URLs that the new member advertises")
         };
     }
 
@@ -44,7 +44,7 @@ public record NewMember(Path directory, List<String> settings, boolean isNewClus
      */
     public static NewMember of(CommandLine line, Invocation invocation) {
         if (line.text(OUTPUT).isEmpty()) {
-            throw new ComponentException("name the directory to make with --" + OUTPUT);
+            throw new ComponentException("specify the directory to create with --" + OUTPUT);
         }
         Path directory = invocation.file(line.text(OUTPUT));
         if (Files.isRegularFile(directory)) {

@@ -97,7 +97,7 @@ final class EtcdCommands {
             }
             if (field.getKey() != HEADER && !WITHOUT_EFFECT.contains(field.getKey())) {
                 throw new NewerDataException(
-                        "entry " + entry.index() + " of etcd's log has a request of kind " + field.getKey());
+                        "entry " + entry.index() + " of etcd's log has a request of type " + field.getKey());
             }
         }
         return Optional.empty();

@@ -133,7 +133,8 @@ public final class EtcdMembers {
             return JsonParser.parseString(json).getAsJsonObject();
         } catch (JsonParseException | IllegalStateException damaged) {
             throw new io.kvorum.spi.ComponentException(
-                    "a description of members in etcd's files does not parse", damaged);
+                    "cannot parse the membership in etcd's data directory; migrate another member, or restore a snapshot",
+                    damaged);
         }
     }
 

@@ -229,7 +229,8 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog) {
     private static StoppedMember memberOf(Source source) {
         StoppedMember member = source.member();
         if (member == null) {
-            throw new ComponentException("this is a snapshot file, which snapshot restore takes");
+            throw new ComponentException(
+                    "this is a snapshot file, not a data directory; use 'kvorumutl snapshot restore'");
         }
         return member;
     }

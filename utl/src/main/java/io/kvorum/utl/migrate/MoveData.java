@@ -21,17 +21,20 @@ import java.util.List;
 public final class MoveData implements Action {
     /** The command. */
     public static Command command() {
-        return new Command("migrate", "<directory>", "Takes the data of a member to another product or storage")
+        return new Command(
+                        "migrate",
+                        "<directory>",
+                        "Converts a data directory between etcd and Kvorum, or to another storage plug-in")
                 .describe("""
-                        Takes the data of a member that does not run into a new directory: etcd's to Kvorum, Kvorum's to etcd,
-                        or with --storage to another storage of Kvorum. The old directory stays as it is.
+                        Copies the data of a stopped member into a new directory: from etcd to Kvorum, from Kvorum to etcd, or,
+                        with --storage or --wal, to other plug-ins of Kvorum. The source directory is not modified.
 
                           kvorumutl migrate default.etcd --output=kvorum.etcd
 
-                        With --data-dir and --target-version it is the command of etcdutl. Data of Kvorum need no change for other
-                        releases of etcd: it says so, if they can be read.""")
+                        With --data-dir and --target-version it acts as etcdutl's migrate. Kvorum's data needs no schema change for
+                        other etcd versions, so the command only checks that the directory can be opened.""")
                 .with(Arrays.stream(NewMember.flags()).map(Flag::ours).toArray(Flag[]::new))
-                .with(Flag.string("wal-dir", "where the old member has its log, if not in its data directory")
+                .with(Flag.string("wal-dir", "write-ahead log directory of the source member, if it ran with --wal-dir")
                         .ours())
                 .with(Flag.bool(
                                 "without-log",
@@ -79,8 +82,9 @@ public final class MoveData implements Action {
     private static void requireNone(CommandLine line, String... flags) {
         for (String flag : flags) {
             if (line.isGiven(flag)) {
-                throw new ComponentException("--" + flag + " is for members of Kvorum: the new etcd is alone at first,"
-                        + " and others are added to it");
+                throw new ComponentException(
+                        "--" + flag
+                                + " applies only when migrating to Kvorum: the new etcd starts as a single member; add the others with 'etcdctl member add'");
             }
         }
     }
@@ -88,7 +92,7 @@ public final class MoveData implements Action {
     private static void print(Migration.Result result, Path directory, Invocation invocation) {
         invocation
                 .out()
-                .line("made " + directory + " for member " + result.memberId() + " of cluster "
+                .line("created " + directory + " for member " + result.memberId() + " of cluster "
                         + Long.toHexString(result.clusterId()) + " at revision " + result.revision());
         if (result.fromLog() > 0) {
             invocation.out().line("replayed " + result.fromLog() + " requests from the write-ahead log");
@@ -97,8 +101,8 @@ public final class MoveData implements Action {
         if (result.oldKeys() > 0) {
             invocation
                     .out()
-                    .line("keys of the v2 API stay behind: " + result.oldKeys()
-                            + " of them. To copy them, read and write them with ETCDCTL_API=2");
+                    .line("up to " + result.oldKeys()
+                            + " keys of the v2 API were not migrated; copy them with ETCDCTL_API=2 etcdctl");
         }
     }
 }

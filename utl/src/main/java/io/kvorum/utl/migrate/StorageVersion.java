@@ -26,9 +26,9 @@ final class StorageVersion {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
     static final Flag[] FLAGS = {
-        Flag.string(DIRECTORY, "as in etcdutl: data directory whose storage version is to change"),
-        Flag.string(TARGET, "as in etcdutl: release of etcd that is to read the data, as X.Y, from 3.5 on"),
-        Flag.bool("force", "as in etcdutl: change the version whatever the data have")
+        Flag.string(DIRECTORY, "as in etcdutl: data directory whose storage version to change"),
+        Flag.string(TARGET, "as in etcdutl: target etcd version as X.Y, 3.5 or later"),
+        Flag.bool("force", "as in etcdutl: change the version even if the data is incompatible")
     };
 
     private StorageVersion() {}
@@ -54,15 +54,17 @@ final class StorageVersion {
         }
         Place place = new Place(directory, null, Work.patience(line));
         if (new Migration(MemberFiles.ofServer(), place).isFromEtcd()) {
-            throw new ComponentException(name + " has data of etcd, whose version its own etcdutl changes."
-                    + " 'kvorumutl migrate " + name + " --output=DIRECTORY' makes a data directory of Kvorum from it");
+            throw new ComponentException(
+                    name + " is a data directory of etcd; use etcd's own etcdutl to change its storage version."
+                            + " 'kvorumutl migrate " + name + " --output=DIRECTORY' converts it for Kvorum");
         }
         // Nobody uses it, and it can be read
         try (StoppedMember member = MemberFiles.ofServer().open(place, MemberFiles.Access.READ)) {
             invocation
                     .error()
                     .line("storage version up-to-date: member "
-                            + member.identity().memberId() + " has data of Kvorum, which serve clients of etcd "
+                            + member.identity().memberId()
+                            + " uses Kvorum's format, which needs no migration for clients of etcd "
                             + target);
         }
     }

@@ -18,10 +18,10 @@ import java.util.Map;
 final class Losses {
     /** Rows of which there are few, as people call them. */
     private static final Map<Keyspace, String> NAMES = Map.of(
-            EngineRows.LEASES, "leases, so that keys of theirs stay for ever",
+            EngineRows.LEASES, "leases; keys attached to them will not expire",
             EngineRows.CLUSTER, "members or alarms",
             EngineRows.USERS, "users or roles",
-            EngineRows.REQUESTS, "answers to requests that clients may repeat",
+            EngineRows.REQUESTS, "stored responses for retried requests",
             EngineRows.V2_KEYS, "keys of the v2 API",
             EngineRows.V2_USERS, "users of the v2 API");
 
@@ -31,10 +31,10 @@ final class Losses {
     static List<Loss> of(Plan plan, StorageEvidence storage, LogEvidence log, StoppedMember member) {
         Losses losses = new Losses();
         if (plan.base() == Plan.Base.STORAGE) {
-            String but = plan.snapshot().isPresent() ? ", but for those that the snapshot has" : "";
+            String but = plan.snapshot().isPresent() ? ", except those in the snapshot" : "";
             storage.holes().forEach(hole -> losses.addRows(hole, but));
         } else if (storage.hasOldKeys() && plan.base() == Plan.Base.SNAPSHOT) {
-            losses.all.add(Loss.of("v2", "keys and users of the v2 API, which no snapshot has"));
+            losses.all.add(Loss.of("v2", "keys and users of the v2 API, which snapshots do not contain"));
         }
         losses.addEntries(plan, log, member);
         return losses.all;
@@ -42,7 +42,7 @@ final class Losses {
 
     private void addRows(Hole hole, String but) {
         if (!hole.keyspace().equals(EngineRows.KEYS)) {
-            String what = NAMES.getOrDefault(hole.keyspace(), "notes of the storage itself");
+            String what = NAMES.getOrDefault(hole.keyspace(), "storage metadata");
             all.add(Loss.of("rows", "some " + what)
                     .with("keyspace", hole.keyspace().name()));
             return;
@@ -53,16 +53,16 @@ final class Losses {
         if (before == null) {
             all.add(Loss.of(
                             "revisions",
-                            "all revisions behind " + from + " that the storage had" + but
-                                    + ": keys that were changed there have an older value, or are missing")
+                            "all stored revisions after " + from + but
+                                    + ": keys changed in them have an older value or are missing")
                     .with("after", from));
             return;
         }
         long to = StorageEvidence.revision(before);
         all.add(Loss.of(
                         "revisions",
-                        "changes between the revisions " + from + " and " + to + but
-                                + ": keys that were not changed later have an older value, or are missing")
+                        "changes between revisions " + from + " and " + to + but
+                                + ": keys not changed again later have an older value or are missing")
                 .with("from", from)
                 .with("to", to));
     }
@@ -88,8 +88,8 @@ final class Losses {
             all.add(Loss.of(
                             "end",
                             plan.base() == Plan.Base.SNAPSHOT
-                                    ? "all that was changed after the snapshot, also users and roles, as there is no log"
-                                    : "what the log had behind the rows, as there is no log: up to ten seconds of changes")
+                                    ? "all changes after the snapshot, including users and roles, because there is no log (see --wal-dir)"
+                                    : "all changes after the last flush of the storage, because there is no log (see --wal-dir)")
                     .with("after", plan.to()));
         } else if (!log.damage().isEmpty()) {
             // Only a log that opens can vouch for its end: readable records after the first damage do not rule out more
@@ -118,7 +118,7 @@ final class Losses {
                 others.add(Loss.of(
                                 "member",
                                 "member " + member.id() + " at " + String.join(",", member.peerUrls())
-                                        + ", which has to be added again with an empty directory")
+                                        + ", which must be added again with an empty data directory")
                         .with("id", member.id().toString()));
             }
         }

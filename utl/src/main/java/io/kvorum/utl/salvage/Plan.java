@@ -50,9 +50,9 @@ record Plan(Base base, Optional<FoundSnapshot> snapshot, long from, long to) {
         }
         if (storage.count() == 0) {
             throw new ComponentException(
-                    "nothing can be rescued: "
+                    "no data can be recovered: "
                             + (storage.damage().isEmpty() ? "the storage is empty" : storage.damage())
-                            + ", and the log does not begin with the first entry. If there is a snapshot, name it with --snapshot");
+                            + ", and the log does not begin with the first entry. If you have a snapshot, pass it with --snapshot");
         }
         // Without its index nobody knows which entries it lacks.
         return applied != null

@@ -118,7 +118,8 @@ final class RescuedRows implements SortedRows, AutoCloseable {
         good = Long.compareUnsigned(good, steps.single()) <= 0 ? good : firstReadable(steps, bad, good);
         if (!isReadableFrom(steps.after(good))) {
             throw new StorageException(
-                    "rows of keyspace " + keyspace().name() + " can be read once, and then not", null);
+                    "rows of keyspace " + keyspace().name() + " are only intermittently readable; check the disk",
+                    null);
         }
         holes.accept(new Hole(keyspace(), before.isEmpty() ? null : before, cursor == null ? null : last));
     }

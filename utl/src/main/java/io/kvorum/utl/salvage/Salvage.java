@@ -59,9 +59,10 @@ public record Salvage(MemberFiles files, Place damaged, List<Path> snapshots, bo
             List<Loss> losses = new ArrayList<>(Losses.of(plan, storage, log, member));
             losses.addAll(Losses.ofMembers(members, made.memberId()));
             if (state.leftUsersOut()) {
-                losses.add(Loss.of(
-                        "users",
-                        "users and roles, as --without-users says: everybody may do everything until they are added"));
+                losses.add(
+                        Loss.of(
+                                "users",
+                                "users and roles, because of --without-users: authentication is disabled until you add them and enable it"));
             }
             return new Result(made, state.revision(), source(plan, state), List.copyOf(losses));
         } finally {
@@ -75,8 +76,9 @@ public record Salvage(MemberFiles files, Place damaged, List<Path> snapshots, bo
     private void requireUsers(Plan plan, StorageEvidence storage) {
         boolean isUnknown = plan.base() == Plan.Base.STORAGE && storage.lacksUserSwitch();
         if (isUnknown && !withoutUsers) {
-            throw new ComponentException("it cannot be read whether users count in " + damaged.directory()
-                    + ". With --without-users the new member begins without users and roles, and lets everybody in");
+            throw new ComponentException(
+                    "cannot tell whether authentication was enabled in " + damaged.directory()
+                            + ". With --without-users the new member starts without users and roles, and with authentication disabled");
         }
     }
 
@@ -110,6 +112,6 @@ public record Salvage(MemberFiles files, Place damaged, List<Path> snapshots, bo
         if (entries == 0) {
             return rows;
         }
-        return (rows.isEmpty() ? "" : rows + " and ") + entries + " entries of the log";
+        return (rows.isEmpty() ? "" : rows + " and ") + entries + " log entries";
     }
 }

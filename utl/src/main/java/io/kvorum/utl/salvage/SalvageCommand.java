@@ -25,27 +25,33 @@ public final class SalvageCommand {
 
     /** The command. */
     public static Command command() {
-        return new Command("salvage", "<directory>", "Rescues what can be read of a damaged data directory")
+        return new Command("salvage", "<directory>", "Recovers the readable data from a damaged data directory")
                 .ours()
                 .describe("""
-                        Makes a new data directory from what can be read of a damaged one, and lists what is lost. The damaged
-                        one stays as it is. Snapshots in it that end in .db help, and those that --snapshot names.
+                        Creates a new data directory from the readable data in a damaged one, and lists the losses. The damaged
+                        directory is not modified. Gaps are filled from *.db snapshots in it, and from those given by --snapshot.
 
                           kvorumutl salvage default.etcd --output=rescued.etcd
 
                         With --write-out=json each loss is a line of JSON.""")
                 .with(NewMember.flags())
                 .with(
-                        Flag.string("wal-dir", "where the damaged member has its log, if not in its data directory"),
-                        new Flag("snapshot", '\0', Kind.STRINGS, "", "snapshots of the same cluster", false),
-                        Flag.bool(
-                                "without-users", "begin without users and roles, so that everybody may do everything"),
+                        Flag.string(
+                                "wal-dir", "write-ahead log directory of the damaged member, if it ran with --wal-dir"),
+                        new Flag(
+                                "snapshot",
+                                '\0',
+                                Kind.STRINGS,
+                                "",
+                                "snapshot files of the same cluster to fill gaps from",
+                                false),
+                        Flag.bool("without-users", "drop all users and roles, which disables authentication"),
                         new Flag(
                                 "bump-revision",
                                 '\0',
                                 Kind.UINT,
                                 "0",
-                                "raise the revision by this number, for clients that have seen revisions which are lost",
+                                "increase the revision by this amount, for clients that have seen the lost revisions",
                                 false))
                 .runs(new Work(SalvageCommand::run));
     }
@@ -79,7 +85,7 @@ public final class SalvageCommand {
     private static void print(Result result, Path directory, Invocation invocation) {
         invocation
                 .out()
-                .line("made " + directory + " for member " + result.member().memberId() + " of cluster "
+                .line("created " + directory + " for member " + result.member().memberId() + " of cluster "
                         + Long.toHexString(result.member().clusterId()) + " at revision " + result.revision()
                         + ", from "
                         + result.source());
@@ -90,7 +96,9 @@ public final class SalvageCommand {
         invocation.out().line("lost:");
         result.losses().stream().limit(LINES).forEach(loss -> invocation.out().line("  " + loss.sentence()));
         if (result.losses().size() > LINES) {
-            invocation.out().line("  and " + (result.losses().size() - LINES) + " more, which --write-out=json lists");
+            invocation
+                    .out()
+                    .line("  and " + (result.losses().size() - LINES) + " more; --write-out=json lists them all");
         }
     }
 

@@ -44,14 +44,15 @@ public final class SnapshotFile implements ImageBytes, AutoCloseable {
      */
     public static SnapshotFile open(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            throw new ComponentException(file + " is a directory. A snapshot is the file that etcdctl snapshot save"
-                    + " writes; of the data directory of an etcd that is stopped, name the file member/snap/db");
+            throw new ComponentException(
+                    file
+                            + " is a directory. Specify a file written by etcdctl snapshot save, or the file member/snap/db in the data directory of a stopped etcd");
         }
         SnapshotFile opened;
         try {
             opened = new SnapshotFile(file, FileChannel.open(file, StandardOpenOption.READ));
         } catch (NoSuchFileException missing) {
-            throw new ComponentException("there is no file " + file, missing);
+            throw new ComponentException("file " + file + " does not exist", missing);
         } catch (AccessDeniedException denied) {
             throw new ComponentException(file + " cannot be read: permission denied", denied);
         }
@@ -71,7 +72,7 @@ public final class SnapshotFile implements ImageBytes, AutoCloseable {
         ByteBuffer start = ByteBuffer.allocate(Integer.BYTES);
         read(0, start);
         Optional.ofNullable(PACKERS.get(start.getInt(0) >>> Byte.SIZE)).ifPresent(packer -> {
-            throw new ComponentException(file + " is packed by " + packer + ": unpack it first");
+            throw new ComponentException(file + " is compressed with " + packer + ": decompress it first");
         });
     }
 
@@ -81,11 +82,11 @@ public final class SnapshotFile implements ImageBytes, AutoCloseable {
             new EtcdImage(this); // Says so if it is something else, or cut off.
             if (size % IMAGE_UNIT != 0) {
                 throw new ComponentException(
-                        file + " is damaged: its checksum is cut off, or has something behind it. Copy or save it"
-                                + " again; --skip-hash-check takes what can be read of this one, at your own risk");
+                        file + " is damaged: its checksum is truncated or followed by extra bytes. Copy or save it"
+                                + " again; --skip-hash-check restores the readable data from this file, at your own risk");
             }
-            throw new ComponentException(file + " has no checksum: it is a copy of a data file."
-                    + " --skip-hash-check restores it all the same");
+            throw new ComponentException(file
+                    + " has no checksum: it is a copy of a database file. Use --skip-hash-check to restore it anyway");
         }
         MessageDigest digest = SnapshotFormat.digest();
         ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
@@ -99,7 +100,7 @@ public final class SnapshotFile implements ImageBytes, AutoCloseable {
         read(end, expected);
         if (!MessageDigest.isEqual(digest.digest(), expected.array())) {
             throw new ComponentException(file + " is damaged: its checksum is wrong. Restore another"
-                    + " snapshot; --skip-hash-check takes what can be read of this one, at your own risk");
+                    + " snapshot; --skip-hash-check restores the readable data from this file, at your own risk");
         }
     }
 

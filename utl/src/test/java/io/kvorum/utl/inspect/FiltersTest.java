@@ -23,7 +23,7 @@ final class FiltersTest {
         for (String wrong : List.of("a", "5-9", "5:9:11", "-1", "9999999999999999999")) {
             assertThatThrownBy(() -> Span.of("index", wrong))
                     .isInstanceOf(Failure.class)
-                    .hasMessageContaining("--index takes a number or a range such as 5:9, and not " + wrong);
+                    .hasMessageContaining("--index expects a number or a range such as 5:9, but got " + wrong);
         }
     }
 

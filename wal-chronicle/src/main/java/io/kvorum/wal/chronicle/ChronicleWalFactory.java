@@ -41,7 +41,7 @@ final class ChronicleWalFactory extends SegmentedLogFactory {
     public WalOpener create(Config config, WalContext context) {
         obstacle().ifPresent(missing -> {
             throw new ComponentException(missing + ", or choose --wal=" + FileWalFactory.NAME
-                    + ", which needs none and reads the same data");
+                    + ", which needs no flags and reads the same data");
         });
         ChronicleEnvironment.prepare();
         return super.create(config, context);

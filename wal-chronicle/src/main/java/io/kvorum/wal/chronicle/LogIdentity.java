@@ -29,7 +29,7 @@ final class LogIdentity {
         }
         for (String name : files.list(directory)) {
             if (SegmentLayout.number(name).isPresent()) {
-                throw new WalCorruptionException("file " + file + " is missing beside segments of a log", null);
+                throw new WalCorruptionException("file " + file + " is missing although the log has segments", null);
             }
         }
         long identity = newIdentity.getAsLong();

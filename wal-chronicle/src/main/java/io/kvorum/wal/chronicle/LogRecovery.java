@@ -121,7 +121,7 @@ final class LogRecovery {
             } else if (cursor.kind() != RecordFormat.KIND_RECORD || cursor.lsn() != lastLsn + 1) {
                 reason = "record " + (lastLsn + 1) + " is missing";
             } else if (cursor.lsn() >= end) {
-                reason = "overruled by the next segment";
+                reason = "superseded by the next segment";
             } else {
                 segment.added(cursor.lsn(), cursor.document() - DocumentFrame.LENGTH_BYTES);
                 lastLsn = cursor.lsn();
@@ -148,8 +148,8 @@ final class LogRecovery {
             throw SegmentInspection.damaged(
                     where.directory(),
                     stopSegment != null ? stopPosition : where.records(),
-                    "the log was durable up to record " + promised + " but can be read up to record " + lastLsn
-                            + " only (" + stopReason + ")");
+                    "the log was durable up to record " + promised + " but is readable only up to record " + lastLsn
+                            + " (" + stopReason + ")");
         }
     }
 

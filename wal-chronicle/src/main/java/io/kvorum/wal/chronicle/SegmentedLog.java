@@ -84,7 +84,7 @@ final class SegmentedLog implements WriteAheadLog {
         this.limits = new WalLimits(sizes.recordBytesMax(), true);
         this.appendedLsn = lastLsn;
         this.durableLsn = lastLsn;
-        metrics.gauge("kvorum_wal_segments", "Segments of the log.", () -> segments.all().length);
+        metrics.gauge("kvorum_wal_segments", "Number of write-ahead log segments.", () -> segments.all().length);
     }
 
     @Override
@@ -147,7 +147,7 @@ final class SegmentedLog implements WriteAheadLog {
             } catch (WalFullException full) {
                 throw full;
             } catch (Throwable cause) {
-                throw fail("cannot begin a segment of the log in " + directory, cause);
+                throw fail("cannot start a new log segment in " + directory, cause);
             }
         }
     }
@@ -298,7 +298,8 @@ final class SegmentedLog implements WriteAheadLog {
 
     private void requireUsable() {
         if (failure != null) {
-            throw new WalFailedException("the log in " + directory + " failed before and takes no more work", failure);
+            throw new WalFailedException(
+                    "the log in " + directory + " has failed and rejects further operations", failure);
         }
         if (closed) {
             throw new IllegalStateException("the log in " + directory + " is closed");

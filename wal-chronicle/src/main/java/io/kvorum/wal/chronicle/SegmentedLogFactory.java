@@ -19,17 +19,15 @@ abstract class SegmentedLogFactory implements WalFactory {
             16L << 20,
             8L << 20,
             1L << 30,
-            "Size of one file of the log; the largest record is a quarter of it, less 1 KiB.");
+            "Size of a write-ahead log segment. The maximum record size is a quarter of it, minus 1 KiB.");
 
     static final ConfigKey<Boolean> PREALLOCATE = ConfigKey.bool(
-            "preallocate",
-            true,
-            "Whether a file of the log gets all its space before it is used. Without it lack of space is noticed late.");
+            "preallocate", true, "Preallocates each segment before use. If false, a full disk is detected later.");
 
     static final ConfigKey<Boolean> NO_SYNCS = ConfigKey.bool(
                     "unsafe-no-fsync",
                     false,
-                    "Leaves out the syncs of the log: faster, and a loss of power loses data. For tests only.")
+                    "Disables fsync of the write-ahead log. Faster, but a power failure loses data. For tests only.")
             .withPlainName();
 
     /** The file system with everything switched on; tests put faults into it. */
@@ -57,7 +55,7 @@ abstract class SegmentedLogFactory implements WalFactory {
         SegmentSizes sizes =
                 new SegmentSizes(config.get(SEGMENT_BYTES), context.recordBytesRequired(), config.get(PREALLOCATE));
         if (sizes.recordBytesMax() < context.recordBytesRequired()) {
-            throw new ComponentException("setting segment-bytes of log " + name() + " must be at least "
+            throw new ComponentException("--wal-" + name() + "-segment-bytes must be at least "
                     + SegmentSizes.segmentBytesFor(context.recordBytesRequired())
                     + " because records of " + context.recordBytesRequired() + " bytes must fit, but is "
                     + sizes.segmentBytes());

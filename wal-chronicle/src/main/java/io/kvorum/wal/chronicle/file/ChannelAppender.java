@@ -77,7 +77,7 @@ final class ChannelAppender implements SegmentAppender {
             forgetWord();
             throw full;
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot write to a segment of the log", failure);
+            throw new UncheckedIOException("cannot write to a log segment", failure);
         }
         end = document + length;
         next = DocumentFrame.next(document - DocumentFrame.LENGTH_BYTES, length);
@@ -103,7 +103,7 @@ final class ChannelAppender implements SegmentAppender {
         try {
             file.write(ByteBuffer.allocate(DocumentFrame.LENGTH_BYTES), next);
         } catch (IOException stillFull) {
-            LOG.debug("what was written of a record that found no space stays", stillFull);
+            LOG.debug("cannot erase a partially written record because the disk is full", stillFull);
         }
     }
 
@@ -119,7 +119,7 @@ final class ChannelAppender implements SegmentAppender {
 
     private void requireNoLoss() throws IOException {
         if (loss != null) {
-            throw new IOException("records were lost on their way into the file: " + loss.getMessage(), loss);
+            throw new IOException("buffered records could not be written to the segment: " + loss.getMessage(), loss);
         }
     }
 
@@ -178,7 +178,7 @@ final class ChannelAppender implements SegmentAppender {
                 flush();
             }
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot close a segment of the log", failure);
+            throw new UncheckedIOException("cannot close a log segment", failure);
         }
     }
 }

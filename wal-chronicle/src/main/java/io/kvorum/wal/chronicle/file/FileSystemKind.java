@@ -47,13 +47,12 @@ final class FileSystemKind {
             }
             command.destroy();
         } catch (IOException noSuchProgram) {
-            LOG.debug("no chattr here", noSuchProgram);
+            LOG.debug("chattr is not installed", noSuchProgram);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         LOG.info(
-                "the log in {} is on btrfs and could not be marked to be written in place (chattr +C);"
-                        + " on a full disk writes wait earlier",
+                "the log in {} is on btrfs, and copy-on-write could not be disabled (chattr +C); writes will stall earlier when the disk fills up",
                 directory);
     }
 

@@ -86,7 +86,7 @@ public final class LogLock implements AutoCloseable {
 
     private static ComponentException refused(Path directory, String holder) {
         return new ComponentException("the log in " + directory + " is in use by " + holder
-                + "; stop it first, or give this one another directory");
+                + "; stop it first, or choose another directory with --wal-dir");
     }
 
     /** May be repeated. */

@@ -93,7 +93,7 @@ public final class SegmentMaker {
     void requireSpace(long bytes) throws IOException {
         if (files.usableBytes(log) < bytes + FREE_BYTES_MIN) {
             throw new NoSpaceException("a segment of " + bytes + " bytes and " + FREE_BYTES_MIN
-                    + " bytes to spare are more than what is free in " + log);
+                    + " bytes of reserve exceed the free space in " + log);
         }
     }
 }

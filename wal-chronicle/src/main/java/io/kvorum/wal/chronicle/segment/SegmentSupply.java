@@ -71,7 +71,9 @@ public final class SegmentSupply implements AutoCloseable {
         this.lane = runtime.lane("wal-prepare", LANE_CAPACITY);
         this.work = lane.signal(this::work);
         this.failures = runtime.metrics()
-                .counter("kvorum_wal_segment_failures_total", "Segments of the log that could not be prepared.");
+                .counter(
+                        "kvorum_wal_segment_failures_total",
+                        "Number of failed attempts to prepare a write-ahead log segment.");
     }
 
     /** Asks for a spare now. Any thread. */
@@ -138,7 +140,7 @@ public final class SegmentSupply implements AutoCloseable {
             if (LackOfSpace.isBehind(failure)) {
                 throw new WalFullException(failure.getMessage());
             }
-            throw new WalFailedException("cannot prepare a segment of the log in " + log + ": " + failure, failure);
+            throw new WalFailedException("cannot prepare a log segment in " + log + ": " + failure, failure);
         } finally {
             made(null);
         }
@@ -226,7 +228,7 @@ public final class SegmentSupply implements AutoCloseable {
     private void failed(Throwable failure) {
         failures.increment();
         if (space.reportSegments(SpaceState.LOW)) {
-            LOG.warn("cannot prepare a segment of the log in {}; trying again until it succeeds", log, failure);
+            LOG.warn("cannot prepare a log segment in {}; retrying until it succeeds", log, failure);
         }
         synchronized (this) {
             if (retryPending || closed) {

@@ -52,9 +52,13 @@ final class ChannelAppenderTest {
     void afterAWriteThatFailedNothingIsWrittenAnyMore() throws IOException {
         append(gathering, 10);
         file.fails = true;
-        assertThatThrownBy(gathering::flush).isInstanceOf(IOException.class).hasMessageContaining("were lost");
+        assertThatThrownBy(gathering::flush)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("could not be written");
         file.fails = false;
-        assertThatThrownBy(gathering::flush).isInstanceOf(IOException.class).hasMessageContaining("were lost");
+        assertThatThrownBy(gathering::flush)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("could not be written");
         assertThatThrownBy(() -> append(gathering, 10)).isInstanceOf(UncheckedIOException.class);
         gathering.close();
         assertThat(file.writes).isZero();

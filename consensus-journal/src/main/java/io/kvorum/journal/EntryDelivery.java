@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tells the machine, on its lane and in this order, of entries, leaders and snapshots, and asks it now and then to make durable what it
- * has. The journal's lane gives, as long as there is room.
+ * Delivers entries, leader changes and snapshots to the state machine, in order and on its lane, and periodically asks it to flush. The
+ * journal lane adds entries only while {@link #hasRoom} is true.
  */
 final class EntryDelivery {
     private static final long WAITING_BYTES_MAX = 32 << 20;
@@ -65,9 +65,9 @@ final class EntryDelivery {
         this.signal = machine.lane().signal(this::work);
     }
 
-    /** @param heard runs when {@link #durable} has grown */
-    void start(Runnable heard) {
-        onDurable = heard;
+    /** @param onFlushed runs when {@link #durable} has grown */
+    void start(Runnable onFlushed) {
+        onDurable = onFlushed;
         runtime.schedule(machine.lane(), DURABLE_INTERVAL, this::durableInterval);
     }
 
@@ -81,7 +81,7 @@ final class EntryDelivery {
             return true;
         }
         roomWanted = true;
-        // Looked at again: what was applied before room was known to be wanted has woken nobody
+        // Checked again: entries applied before the flag was set did not wake the journal lane
         return waitingBytes.get() < WAITING_BYTES_MAX;
     }
 
@@ -98,12 +98,12 @@ final class EntryDelivery {
         add(new Step.Leading(term));
     }
 
-    /** Has a sealed snapshot take the place of the state. */
+    /** Installs a sealed snapshot; {@code before} and {@code whenDone} run around that. */
     void install(SnapshotMeta meta, SnapshotSink sink, Runnable before, Runnable whenDone) {
         add(new Step.Install(meta, sink, before, whenDone));
     }
 
-    /** The last entry that survives the end of this member's process, as far as the machine has said. */
+    /** The last entry that the state machine has reported as durable. */
     long durable() {
         return durable;
     }

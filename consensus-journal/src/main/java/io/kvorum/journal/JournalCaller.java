@@ -6,28 +6,28 @@ import io.kvorum.spi.runtime.Lane;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Makes calls of a journal, each of which may take long. In simulation they take virtual time, in which all else goes on. */
+/** Runs blocking calls to a journal. In simulation they take virtual time, during which everything else continues. */
 interface JournalCaller {
     /** Blocks the lane meanwhile, which has nothing else to do. */
     JournalCaller BLOCKING = new JournalCaller() {
         @Override
         public <T> void call(
                 Lane lane, Supplier<T> call, Consumer<T> onResponse, Consumer<RuntimeException> onFailure) {
-            T answer;
+            T response;
             try {
-                answer = call.get();
+                response = call.get();
             } catch (JournalUnavailableException | ComponentException unavailable) {
                 onFailure.accept(unavailable);
                 return;
             }
-            onResponse.accept(answer);
+            onResponse.accept(response);
         }
     };
 
     /**
-     * Makes a call and hands over what comes of it, on the same lane.
+     * Runs a call and passes its outcome to a callback on the same lane.
      *
-     * @param lane that on which this is called
+     * @param lane the current lane
      * @param onFailure gets a {@link JournalUnavailableException}, or a {@link ComponentException} if the journal refuses the member
      */
     <T> void call(Lane lane, Supplier<T> call, Consumer<T> onResponse, Consumer<RuntimeException> onFailure);

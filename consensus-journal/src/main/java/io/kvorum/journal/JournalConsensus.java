@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** A member whose entries are in a journal outside of all members. */
+/** Consensus for one member, through an external journal. */
 final class JournalConsensus implements Consensus {
     private static final ProposalFailure NO_LEADER = new ProposalFailure.NotLeader(Optional.empty());
 
@@ -40,11 +40,11 @@ final class JournalConsensus implements Consensus {
     private final NodeRuntime runtime;
     private final PendingReads reads = new PendingReads();
     private final Proposals proposals;
-    private volatile Optional<Parts> parts = Optional.empty();
+    private volatile Optional<Components> components = Optional.empty();
     private volatile boolean closed;
 
-    /** What exists from {@code start} on. */
-    private record Parts(
+    /** The components that {@code start} creates. */
+    private record Components(
             Signal signal,
             JournalLoop loop,
             Leadership leadership,
@@ -71,7 +71,7 @@ final class JournalConsensus implements Consensus {
 
     @Override
     public void start(ReplicatedStateMachine machine) {
-        if (parts.isPresent() || closed) {
+        if (components.isPresent() || closed) {
             throw new IllegalStateException("consensus can be started only once");
         }
         AppliedState applied = machine.applied();
@@ -130,7 +130,7 @@ final class JournalConsensus implements Consensus {
                 proposals,
                 this::state,
                 signal::raise,
-                message -> parts.ifPresent(started -> started.loop().onAppended(message)),
+                message -> components.ifPresent(started -> started.loop().onAppended(message)),
                 leadership.probe());
         LeaderRole leaderRole = new LeaderRole(
                 context.memberId(),
@@ -163,7 +163,7 @@ final class JournalConsensus implements Consensus {
         runtime.metrics()
                 .gauge("kvorum_journal_proposals_waiting", "Proposals queued on this leader.", proposals::waiting);
         log.updatePeers(known());
-        parts = Optional.of(new Parts(signal, loop, leadership, log, delivery, connection, history, peers));
+        components = Optional.of(new Components(signal, loop, leadership, log, delivery, connection, history, peers));
         delivery.start(writer::release);
         if (!lane.offer(loop::tick)) {
             throw new IllegalStateException("lane " + lane.name() + " rejected the first task");
@@ -181,18 +181,19 @@ final class JournalConsensus implements Consensus {
     }
 
     private void work() {
-        parts.ifPresent(started -> started.loop().work());
+        components.ifPresent(started -> started.loop().work());
     }
 
     private LeaderState state() {
-        return parts.map(started -> started.leadership().state())
+        return components
+                .map(started -> started.leadership().state())
                 .orElseGet(() -> new LeaderState(ConsensusStatus.Role.FOLLOWER, Optional.empty(), 0));
     }
 
     @Override
     public void propose(Bytes command, ProposalKind kind, Consumer<ProposalFailure> onFailure) {
         LeaderState now = state();
-        if (closed || parts.isEmpty() || now.leader().isEmpty()) {
+        if (closed || components.isEmpty() || now.leader().isEmpty()) {
             onFailure.accept(NO_LEADER);
             return;
         }
@@ -203,7 +204,7 @@ final class JournalConsensus implements Consensus {
                     new Proposals.Proposal(now.epoch(), context.memberId().value(), number, command, Optional.empty()),
                     fromClient);
         } else {
-            parts.get().peers().forward(now.leader().get(), now.epoch(), number, fromClient, command);
+            components.get().peers().forward(now.leader().get(), now.epoch(), number, fromClient, command);
         }
     }
 
@@ -212,7 +213,7 @@ final class JournalConsensus implements Consensus {
             proposals.fail(proposal.number(), new ProposalFailure.Overloaded());
             return;
         }
-        parts.ifPresent(started -> started.signal().raise());
+        components.ifPresent(started -> started.signal().raise());
     }
 
     @Override
@@ -228,11 +229,11 @@ final class JournalConsensus implements Consensus {
 
     @Override
     public CompletionStage<Long> readIndex() {
-        if (closed || parts.isEmpty()) {
+        if (closed || components.isEmpty()) {
             return CompletableFuture.failedFuture(new ConsensusException(NO_LEADER));
         }
         CompletionStage<Long> read = reads.add();
-        parts.get().signal().raise();
+        components.get().signal().raise();
         return read;
     }
 
@@ -245,19 +246,19 @@ final class JournalConsensus implements Consensus {
         if (to.equals(context.memberId())) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletionStage<Void> answer =
-                parts.orElseThrow().leadership().transfer().start(to);
-        parts.get().signal().raise();
-        return answer;
+        CompletionStage<Void> result =
+                components.orElseThrow().leadership().transfer().start(to);
+        components.get().signal().raise();
+        return result;
     }
 
     @Override
     public ConsensusStatus status() {
         LeaderState now = state();
-        if (parts.isEmpty()) {
+        if (components.isEmpty()) {
             return new ConsensusStatus(now.role(), now.leader(), now.epoch(), 0, 0, 0, List.of());
         }
-        Parts started = parts.get();
+        Components started = components.get();
         long last = started.log().last();
         return new ConsensusStatus(
                 now.role(),
@@ -271,19 +272,20 @@ final class JournalConsensus implements Consensus {
 
     @Override
     public List<String> troubles() {
-        String trouble = parts.map(started -> started.loop().trouble()).orElse("");
+        String trouble = components.map(started -> started.loop().trouble()).orElse("");
         if (!trouble.isEmpty()) {
             return List.of(trouble);
         }
-        return parts.flatMap(started -> started.leadership().unreachableLeader())
-                .map(leader -> List.of("leader " + leader + " does not answer on its peer URLs"))
+        return components
+                .flatMap(started -> started.leadership().unreachableLeader())
+                .map(leader -> List.of("leader " + leader + " does not result on its peer URLs"))
                 .orElse(List.of());
     }
 
     @Override
     public void close() {
         closed = true;
-        parts.ifPresent(started -> {
+        components.ifPresent(started -> {
             started.delivery().stop();
             started.snapshots().stop();
             started.loop().stop();

@@ -72,7 +72,7 @@ final class JournalLoop {
         this.lastResponse = runtime.clock().nanoseconds();
     }
 
-    /** What hinders this member; empty if nothing does. Any thread. */
+    /** Why the journal is unavailable; empty if it is available. Any thread. */
     String trouble() {
         return trouble;
     }

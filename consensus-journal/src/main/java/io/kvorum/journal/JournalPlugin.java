@@ -6,7 +6,7 @@ import io.kvorum.spi.SpiVersion;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import java.util.List;
 
-/** Offers consensus {@code journal}: a PostgreSQL database keeps the entries. */
+/** Provides consensus {@code journal}, which stores the log in PostgreSQL. */
 public final class JournalPlugin implements KvorumPlugin {
     @Override
     public String name() {

@@ -5,7 +5,7 @@ import io.kvorum.spi.consensus.ConsensusStatus.Role;
 import java.util.Optional;
 
 /**
- * What a member knows of the leadership.
+ * A member's role, and the leader that it knows.
  *
  * @param leader empty while none is known
  */

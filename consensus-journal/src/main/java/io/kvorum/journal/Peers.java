@@ -89,13 +89,13 @@ final class Peers implements PeerReceiver {
         channel.send(to, urgency, message.encode());
     }
 
-    /** This member leads a new epoch: what it heard in the last one counts no more. */
+    /** Forgets the state of the previous epoch. */
     void beginEpoch() {
         seen.clear();
         progress.clear();
     }
 
-    /** What others have said since this member leads, ascending by id. */
+    /** The progress that followers have reported in this epoch, ordered by id. */
     List<ConsensusStatus.Peer> progress(Membership membership) {
         return membership.members().stream()
                 .map(Member::id)
@@ -127,8 +127,8 @@ final class Peers implements PeerReceiver {
     }
 
     /**
-     * A command is refused at its first coming or never: were a repeated message refused, its sender would propose again what the first
-     * one brought into the journal. So a member that does not lead says nothing; the sender reads in the journal what became of it.
+     * Only the first copy of a message may be refused: after the refusal of a duplicate, the sender would propose again what the first
+     * copy appended. So a member that does not lead stays silent, and the sender learns the outcome from the journal.
      */
     private void append(MemberId from, PeerMessage.Forward forward) {
         LeaderState now = state.get();

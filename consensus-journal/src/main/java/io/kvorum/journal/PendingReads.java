@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Readers who wait to hear where the journal ends. Those who came before one exchange with it share its answer. */
+/** Pending read-index requests. All that arrived before a request to the journal share its response. */
 final class PendingReads {
     private static final int WAITING_MAX = 16_384;
 
     private List<CompletableFuture<Long>> waiting = new ArrayList<>();
-    private List<CompletableFuture<Long>> asked = new ArrayList<>();
+    private List<CompletableFuture<Long>> inFlight = new ArrayList<>();
 
     synchronized CompletionStage<Long> add() {
         if (waiting.size() >= WAITING_MAX) {
@@ -24,21 +24,21 @@ final class PendingReads {
     }
 
     synchronized boolean areWaiting() {
-        return !waiting.isEmpty() || !asked.isEmpty();
+        return !waiting.isEmpty() || !inFlight.isEmpty();
     }
 
-    /** An exchange begins: its answer is good for all who wait now. */
+    /** A request is about to be sent: its response serves all reads that are waiting now. */
     synchronized void begin() {
-        if (asked.isEmpty()) {
-            asked = waiting;
+        if (inFlight.isEmpty()) {
+            inFlight = waiting;
             waiting = new ArrayList<>();
         } else {
-            asked.addAll(waiting);
+            inFlight.addAll(waiting);
             waiting.clear();
         }
     }
 
-    /** The answer to the exchange that was begun last. */
+    /** Completes the reads of the last request. */
     void complete(long last) {
         take(false).forEach(read -> read.complete(last));
     }
@@ -51,8 +51,8 @@ final class PendingReads {
         if (all) {
             begin();
         }
-        List<CompletableFuture<Long>> taken = asked;
-        asked = new ArrayList<>();
+        List<CompletableFuture<Long>> taken = inFlight;
+        inFlight = new ArrayList<>();
         return taken;
     }
 }

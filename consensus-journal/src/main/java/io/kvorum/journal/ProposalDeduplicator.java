@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Which commands a leader was given by others in its epoch: messages may be repeated, and none is to be appended twice. */
+/** The forwarded proposals that the leader has seen in its epoch, so that a duplicated message is not appended twice. */
 final class ProposalDeduplicator {
     private static final int KEPT_MAX = 16_384;
-    private static final int LIVES_MAX = 1024;
+    private static final int SENDERS_MAX = 1024;
 
-    /** One life of a member. */
-    private record Sender(MemberId member, long life) {}
+    /** One process of a member. */
+    private record Sender(MemberId member, long process) {}
 
     private final Map<Sender, NavigableSet<Long>> seen = new LinkedHashMap<>();
 
@@ -25,7 +25,7 @@ final class ProposalDeduplicator {
             }
             numbers.pollFirst();
         }
-        if (seen.size() > LIVES_MAX) {
+        if (seen.size() > SENDERS_MAX) {
             seen.remove(seen.keySet().iterator().next());
         }
         return numbers.add(number);

@@ -17,13 +17,13 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * What waits to be appended here, and whom to tell if a proposal of this member fails. A proposal is forgotten when its entry is read
- * in the journal, which says who proposed it. Any thread.
+ * The leader's queue of proposals, and the failure callbacks of this member's own proposals. A callback is dropped when the proposal's
+ * entry is read from the journal. Any thread.
  */
 final class Proposals {
     private static final int QUEUE_MAX = 8192;
     private static final long QUEUE_BYTES_MAX = 32 << 20;
-    /** Of those that went to another leader, no answer may ever come: the oldest are forgotten, as their callers have deadlines. */
+    /** A forwarded proposal may never get a response. The oldest callbacks are dropped, since their callers have deadlines. */
     private static final int PENDING_MAX = 4 * QUEUE_MAX;
 
     /**
@@ -36,21 +36,21 @@ final class Proposals {
 
     private record Pending(long epoch, Consumer<ProposalFailure> onFailure) {}
 
-    private final long life;
+    private final long processId;
     private final Queue<Proposal> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queued = new AtomicInteger();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final Map<Long, Pending> pending = new LinkedHashMap<>();
     private int registered;
 
-    /** @param life tells the numbers of this life of the member from those of others: the upper half of each */
-    Proposals(int life) {
-        this.life = (long) life << 32;
+    /** @param processId a random number, the upper half of each proposal number, that distinguishes this process from earlier ones */
+    Proposals(int processId) {
+        this.processId = (long) processId << 32;
     }
 
     /** Takes a number for a proposal that is appended under {@code epoch}, or never. */
     synchronized long register(long epoch, Consumer<ProposalFailure> onFailure) {
-        long number = life | (registered++ & 0xffffffffL);
+        long number = processId | (registered++ & 0xffffffffL);
         if (pending.size() >= PENDING_MAX) {
             Iterator<Long> oldest = pending.keySet().iterator();
             oldest.next();
@@ -60,7 +60,7 @@ final class Proposals {
         return number;
     }
 
-    /** Its entry is in the journal: nobody is told of a failure any more. */
+    /** The proposal is committed, so it can no longer fail. */
     synchronized void settle(long number) {
         pending.remove(number);
     }
@@ -75,7 +75,7 @@ final class Proposals {
         }
     }
 
-    /** Fails all whose epoch is as the condition says. */
+    /** Fails all proposals whose epoch matches. */
     void failAll(LongPredicate epoch, ProposalFailure failure) {
         List<Pending> failed = new ArrayList<>();
         synchronized (this) {

@@ -32,17 +32,17 @@ final class SnapshotConnection {
         this.lane = runtime.lane("journal-snapshot", 16, LaneKind.BACKGROUND);
     }
 
-    /** Begins with a snapshot, unless another one is on its way. Any thread. */
+    /** Reserves the connection for a transfer, unless one is in progress. Any thread. */
     boolean begin() {
         return busy.compareAndSet(false, true);
     }
 
-    /** The snapshot has arrived, or is given up. */
+    /** The transfer has completed or failed. */
     void end() {
         busy.set(false);
     }
 
-    /** Gives up, but only after a pause, so that the next attempt does not meet the same trouble. */
+    /** Ends a failed transfer after a pause, which delays the retry. */
     void endLater(Runnable then) {
         runtime.schedule(lane, PAUSE_AFTER_FAILURE, () -> {
             end();
@@ -64,7 +64,7 @@ final class SnapshotConnection {
     /**
      * Calls the journal. On the lane of snapshots only, once in a task.
      *
-     * @param onFailure gets the reason why there is no answer
+     * @param onFailure receives the reason of a failure
      */
     <T> void call(Function<Journal, T> request, Consumer<T> onResponse, Consumer<String> onFailure) {
         caller.call(lane, () -> execute(request), onResponse, unavailable -> onFailure.accept(unavailable.toString()));

@@ -38,7 +38,7 @@ final class SnapshotWriter {
         this.connection = connection;
     }
 
-    /** The leader appended so many bytes: it stores a snapshot if that is worth while, or if newcomers would find a gap. */
+    /** Called after each append. Stores a snapshot if enough bytes were appended, or if a new member could not catch up without one. */
     void appended(Head head, long bytes) {
         bytesSince += bytes;
         boolean gap = head.first() > 1 && head.snapshot() < head.first() - 1;

@@ -1,9 +1,9 @@
 /**
- * Consensus by a journal that others keep: a database that a team runs already, or a service for logs.
+ * Consensus through an external log: a database that a team already runs, or a log service.
  *
- * <p>Members hold no promise of their own. One of them leads and appends batches to the journal, one exchange for each; the others read
- * what was appended. There is no vote: whoever raises the epoch in the journal leads, and the journal refuses what comes from an older
- * epoch. So there may be any number of members, without a quorum, and none needs a disk.
+ * <p>The leader appends batches to the journal, one request each; followers read them. There are no votes: the member that raises the
+ * epoch in the journal leads, and the journal rejects writes from older epochs. So a cluster needs no quorum, and its members need no
+ * durable storage.
  */
 @NullMarked
 package io.kvorum.journal;

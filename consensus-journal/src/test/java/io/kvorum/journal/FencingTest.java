@@ -42,17 +42,46 @@ final class FencingTest {
         assertThat(reasons).singleElement().asString().contains("a newer process has started as member");
     }
 
+    /** Such as another plug-in's, written before the interface had tokens. */
+    @Test
+    void aJournalWithoutTokensStillWorks() {
+        SimulatedFactory factory = new SimulatedFactory(new SimulatedConnections(1));
+        factory.connections().omitTokens();
+        ConsensusCluster cluster = new ConsensusCluster(1, factory, factory.earlyRelease());
+        cluster.found(3);
+        ClusterMember first = cluster.awaitLeader();
+        first.stop();
+        ClusterMember second = cluster.awaitLeaderOtherThan(first);
+        for (int i = 1; i <= 200; i++) {
+            second.propose("command " + i);
+            cluster.awaitCommands(i, second);
+        }
+        cluster.runFor(Duration.ofSeconds(20));
+        assertThat(factory.connections().database().head().first())
+                .as("released")
+                .isGreaterThan(100);
+        first.restart();
+        cluster.awaitCommands(200, first);
+        assertThat(factory.connections().database().head().token()).isZero();
+    }
+
     @Test
     void theyAgreeWhileBothRun() {
         for (int seed = 1; seed <= 10; seed++) {
             Twins twins = Twins.start(seed);
             twins.connections().database().loseRegistrations();
             Random random = new Random(seed);
+            // Slow requests overlap, so that both campaign from the same head and then append at the same index
+            twins.connections().set(SimulatedConnections.Trouble.SLOW, true);
             for (int round = 0; round < 200; round++) {
-                twins.connections().set(SimulatedConnections.Trouble.SLOW, random.nextInt(10) == 0);
                 twins.older().propose("older " + round);
                 twins.newer().propose("newer " + round);
-                twins.cluster().runFor(Duration.ofMillis(random.nextInt(2_000)));
+                twins.cluster().runFor(Duration.ofMillis(random.nextInt(15_000)));
+                if (round % 3 == 0) {
+                    twins.connections().set(SimulatedConnections.Trouble.AWAY, true);
+                    twins.cluster().runFor(Duration.ofSeconds(8));
+                    twins.connections().set(SimulatedConnections.Trouble.AWAY, false);
+                }
             }
             assertThat(twins.cluster().history().violations())
                     .as("seed %d", seed)

@@ -6,6 +6,8 @@ import io.kvorum.simulation.node.SharedSystemFailure;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.tck.sim.SimulatedRuntime;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -52,6 +54,7 @@ final class SimulatedConnections {
     private Predicate<MemberId> unreachable = member -> false;
     private final Map<MemberId, Position> positions = new HashMap<>();
     private final List<String> acceptedLosses = new ArrayList<>();
+    private boolean storesTokens = true;
     private int answersLost;
     private int doneLate;
 
@@ -132,7 +135,21 @@ final class SimulatedConnections {
         if (!reaches(member)) {
             throw unavailable("not reached");
         }
-        return database;
+        return storesTokens ? database : withDefaultMethods(database);
+    }
+
+    /** Makes the database look like a journal that overrides no default method. */
+    void omitTokens() {
+        storesTokens = false;
+    }
+
+    private static Journal withDefaultMethods(Journal journal) {
+        return (Journal) Proxy.newProxyInstance(
+                Journal.class.getClassLoader(),
+                new Class<?>[] {Journal.class},
+                (proxy, method, arguments) -> method.isDefault()
+                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                        : method.invoke(journal, arguments));
     }
 
     private boolean reaches(MemberId member) {

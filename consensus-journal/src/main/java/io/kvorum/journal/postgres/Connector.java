@@ -56,7 +56,7 @@ final class Connector {
                 throw failure;
             }
         } catch (SQLException failure) {
-            if (isForOperator(failure)) {
+            if (isTlsMisconfigured(failure)) {
                 throw new ComponentException(
                         "cannot establish a TLS connection to the journal's database: " + failure.getMessage()
                                 + ". Specify its CA bundle with sslmode=verify-full&sslrootcert=FILE in --consensus-journal-url",
@@ -96,8 +96,8 @@ final class Connector {
         return session;
     }
 
-    /** Whether a file is missing or a certificate is not trusted, which waiting does not change. */
-    private static boolean isForOperator(SQLException failure) {
+    /** Whether a file is missing or a certificate is not trusted, which a retry does not fix. */
+    private static boolean isTlsMisconfigured(SQLException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof FileNotFoundException || cause instanceof GeneralSecurityException) {
                 return true;

@@ -1,8 +1,8 @@
 package io.kvorum.journal.store;
 
-/** Connects a member with its journal, as often as it is asked. */
+/** Opens connections to a journal. */
 @FunctionalInterface
 public interface JournalOpener {
-    /** Makes an end for one thread at a time. It may wait for a journal that is about to start. */
+    /** Opens a connection, for use by one thread at a time. May wait for a database that is starting. */
     Journal open();
 }

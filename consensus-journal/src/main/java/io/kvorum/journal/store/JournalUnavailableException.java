@@ -1,6 +1,6 @@
 package io.kvorum.journal.store;
 
-/** There was no answer, or one that says "later". What was asked may or may not have happened; to ask again is safe. */
+/** A call timed out or failed temporarily. It may or may not have taken effect; retrying it is safe. */
 public final class JournalUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,10 +3,10 @@ package io.kvorum.journal.store;
 import io.kvorum.spi.Bytes;
 
 /**
- * A whole snapshot.
+ * A complete snapshot.
  *
- * @param epoch that of the leader which stored it: the snapshots of two leaders may differ in their bytes
+ * @param epoch the epoch of the leader that stored it; two leaders may encode the same state differently
  * @param index the last entry that it includes
- * @param description what it holds, in a form that only members understand
+ * @param description its metadata, opaque to the journal
  */
 public record StoredSnapshot(long epoch, long index, Bytes description) {}

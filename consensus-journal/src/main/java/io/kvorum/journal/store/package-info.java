@@ -1,7 +1,6 @@
 /**
- * Where the entries of a cluster are kept when its members keep none: the port that a database, or a service for logs, is put behind.
- * PostgreSQL is one of them; another one implements {@link io.kvorum.journal.store.Journal} and gives it to a
- * {@link io.kvorum.journal.JournalFactory} of its own.
+ * The interface between the algorithm and the system that stores its log. To use another system than PostgreSQL, implement
+ * {@link io.kvorum.journal.store.Journal} and pass it to a {@link io.kvorum.journal.JournalFactory}.
  */
 @NullMarked
 package io.kvorum.journal.store;

@@ -113,7 +113,7 @@ final class UnsafeDatabaseTest {
     void aTimeoutLeavesNoWaitingBackend() {
         leader(postgres.url()).close();
         requireAbsentStandby();
-        try (Journal journal = open(postgres.url() + "&socketTimeout=2")) {
+        try (Journal journal = open(postgres.url() + "&socketTimeout=6")) {
             assertThatThrownBy(() -> journal.beat(1)).isInstanceOf(JournalUnavailableException.class);
         }
         postgres.awaitResult("SELECT count(*)" + BACKENDS, "0");

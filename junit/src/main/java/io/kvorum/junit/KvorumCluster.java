@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster of one to seven members in this JVM, each with a client port of its own. Closing it ends all of them and deletes what they
- * kept, unless that lies in a directory that was given. Any thread.
+ * A cluster of one to seven members in this JVM, each with its own client port. Closing it stops all members and deletes their data, unless
+ * {@link Builder#directory} was set. Thread-safe.
  *
  * <pre>{@code
  * try (KvorumCluster etcd = KvorumCluster.of(1).start()) {
@@ -17,87 +17,87 @@ import java.util.Optional;
  */
 public interface KvorumCluster extends AutoCloseable {
     /**
-     * Begins to describe a cluster, which keeps everything in memory unless {@link Builder#directory} says otherwise.
+     * Returns a builder. The cluster keeps its data in memory unless {@link Builder#directory} is set.
      *
-     * @param size 1 to 7; two members survive the loss of none, three that of one, five that of two
+     * @param size 1 to 7; three members tolerate one failure, and five tolerate two
      */
     static Builder of(int size) {
         return Mirror.call(Builder.class, ServerClasses.testCluster(), "of", size);
     }
 
-    /** Client URLs of all members, with commas, as clients of etcd take them. */
+    /** Returns the client URLs of all members, separated by commas. */
     String endpoints();
 
-    /** The certificate that clients have to trust, as a file in PEM form; empty unless {@link Builder#tls} was called. */
+    /** Returns the PEM file of the certificate that clients must trust; empty unless {@link Builder#tls} was called. */
     Optional<Path> certificate();
 
-    /** With which clients call as {@code root}; empty if the cluster has no users. */
+    /** Returns the password of {@code root}; empty if authentication is disabled. */
     Optional<String> rootPassword();
 
-    /** Stores a value, with the rights of root. */
+    /** Puts a value, as root if authentication is enabled. */
     void put(String key, String value);
 
-    /** What is stored under a key. */
+    /** Returns the value of a key; empty if the key does not exist. */
     Optional<String> get(String key);
 
-    /** All members, also those that do not run. */
+    /** Returns all members, including stopped ones. */
     List<KvorumMember> members();
 
-    /** The first one is 1. */
+    /** Returns a member by its number, starting at 1. */
     KvorumMember member(int number);
 
-    /** The member that leads; waits until there is one. */
+    /** Returns the leader, and blocks until there is one. */
     KvorumMember leader();
 
-    /** A member that runs and does not lead. */
+    /** Returns a running member that is not the leader. */
     KvorumMember follower();
 
-    /** Starts all members that do not run, with what they have stored; returns when they serve. */
+    /** Starts all stopped members with their existing data, and blocks until they are ready. */
     void start();
 
-    /** Cuts the link between two members, in both directions. */
+    /** Drops all messages between two members, in both directions, until {@link #heal}. */
     void cut(KvorumMember one, KvorumMember other);
 
-    /** Makes all messages from and to a member take longer. */
+    /** Delays all peer messages to and from a member, until {@link #heal}. */
     void delay(KvorumMember member, Duration delay);
 
-    /** Mends all links and disks, and ends all delays. */
+    /** Removes all injected network and disk faults. */
     void heal();
 
-    /** Waits until all members that run follow one leader. */
+    /** Blocks until all running members follow the same leader. */
     void awaitAgreement();
 
-    /** Moves the time of all members forward: leases end that would have ended by then. */
+    /** Advances the clock of all members. Leases whose TTL has passed expire. */
     void forward(Duration by);
 
-    /** Ends all members. May be repeated. */
+    /** Stops all members. Idempotent. */
     @Override
     void close();
 
-    /** Describes a cluster. One thread; each {@link #start} makes another cluster. */
+    /** Configures a cluster. Not thread-safe. Each {@link #start} creates a new cluster. */
     interface Builder {
-        /** Keeps log and rows on disk. They stay when the cluster is closed, and the next one of the same size goes on with them. */
+        /** Stores the data in this directory. It is kept when the cluster is closed, and a later cluster of the same size reuses it. */
         Builder directory(Path newDirectory);
 
-        /** Any setting, for all members, by its flag's name without dashes. */
+        /** Sets a server setting for all members. The name is that of the flag, without the leading dashes. */
         Builder setting(String name, String value);
 
-        /** Serves clients by TLS only, for {@code localhost} and its addresses; see {@link KvorumCluster#certificate}. */
+        /** Requires TLS for clients, with a certificate for {@code localhost} and its addresses; see {@link KvorumCluster#certificate}. */
         Builder tls();
 
-        /** Adds a user who may read and write all keys; with the first one, the cluster begins to ask who calls. */
+        /** Adds a user who can read and write all keys. Adding a user enables authentication. */
         Builder user(String name, String password);
 
         /**
-         * Adds a user who may read and write the keys below a prefix. There is always a {@code root} who may do everything: its password
-         * is {@code root}, unless it is added here.
+         * Adds a user who can read and write the keys with a prefix. The user {@code root} is always created; its password is {@code root}
+         * unless it is added explicitly.
          */
         Builder user(String name, String password, String prefix);
 
         /**
-         * Starts all members; returns when all of them serve.
+         * Starts all members and blocks until they are ready.
          *
-         * @throws RuntimeException if one cannot start, with the reason; none runs then
+         * @throws RuntimeException if a member cannot start; the others are stopped
          */
         KvorumCluster start();
     }

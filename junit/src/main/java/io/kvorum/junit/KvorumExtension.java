@@ -14,14 +14,14 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Gives tests a cluster: that of {@link KvorumTest}, or one that is described in code.
+ * A JUnit extension that provides a cluster, configured by {@link KvorumTest} or in code.
  *
  * <pre>{@code
  * @RegisterExtension
  * static final KvorumExtension ETCD = KvorumExtension.of(KvorumCluster.of(3).setting("enable-v2", "true"));
  * }</pre>
  *
- * <p>In a static field it is shared by the tests of the class; in another one each test has its own.
+ * <p>In a static field, the tests of the class share the cluster. In an instance field, each test gets its own.
  */
 public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
     private static final Namespace NAMESPACE = Namespace.create(KvorumExtension.class);
@@ -29,7 +29,7 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
     private final KvorumCluster.@Nullable Builder described;
     private volatile @Nullable KvorumCluster running;
 
-    /** For {@link KvorumTest}. */
+    /** Used by JUnit for {@link KvorumTest}. */
     public KvorumExtension() {
         this(null);
     }
@@ -38,21 +38,20 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
         this.described = described;
     }
 
-    /** For {@code @RegisterExtension}. */
+    /** Creates an extension for {@code @RegisterExtension}. */
     public static KvorumExtension of(KvorumCluster.Builder cluster) {
         return new KvorumExtension(cluster);
     }
 
     /**
-     * The cluster that was described in code.
+     * Returns the cluster that was configured in code.
      *
-     * @throws IllegalStateException if no test runs
+     * @throws IllegalStateException if no test is running
      */
     public KvorumCluster cluster() {
         KvorumCluster present = running;
         if (present == null) {
-            throw new IllegalStateException(
-                    "the cluster starts with the first test: ask for it there, or in @BeforeEach");
+            throw new IllegalStateException("the cluster has not started yet; access it in a test or in @BeforeEach");
         }
         return present;
     }
@@ -104,8 +103,8 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
             case RUN -> context.getRoot();
         };
         if (plan.lifetime() == Lifetime.TEST && context.getTestMethod().isEmpty()) {
-            throw new ParameterResolutionException("each test has a cluster of its own, so that there is none yet:"
-                    + " write @KvorumTest(lifetime = Lifetime.CLASS), or ask for it in @BeforeEach");
+            throw new ParameterResolutionException("each test gets its own cluster, so none exists yet;"
+                    + " use @KvorumTest(lifetime = Lifetime.CLASS), or declare the parameter in @BeforeEach");
         }
         return start(sharing, plan, plan::start);
     }
@@ -116,7 +115,7 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
         while (present.getTestMethod().isPresent() || !isAnnotated(present)) {
             present = present.getParent()
                     .orElseThrow(() -> new ParameterResolutionException(
-                            "@ExtendWith(KvorumExtension.class) says nothing of a cluster: write @KvorumTest"));
+                            "@ExtendWith(KvorumExtension.class) does not configure a cluster; use @KvorumTest"));
         }
         return present;
     }

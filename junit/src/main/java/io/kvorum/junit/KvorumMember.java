@@ -2,44 +2,44 @@ package io.kvorum.junit;
 
 import java.time.Duration;
 
-/** One member of a {@link KvorumCluster}. What it has stored stays until the cluster is closed. Any thread. */
+/** A member of a {@link KvorumCluster}. Its data survives restarts until the cluster is closed. Thread-safe. */
 public interface KvorumMember {
-    /** {@code n1}, {@code n2}, … in the order in which the cluster lists them. */
+    /** Returns {@code n1}, {@code n2}, … in the order of {@link KvorumCluster#members}. */
     String name();
 
-    /** Where clients connect, as a URL; the same after each start. */
+    /** Returns the client URL, which stays the same across restarts. */
     String endpoint();
 
-    /** Under which the other members know it; only a name, no socket belongs to it. */
+    /** Returns the peer URL. It only identifies the member; nothing listens on it. */
     String peerUrl();
 
-    /** Whether it runs; false for one that is paused. */
+    /** Returns whether the member is running and not paused. */
     boolean isRunning();
 
-    /** Whether it runs and says that it leads. */
+    /** Returns whether the member is running and considers itself the leader. */
     boolean leads();
 
-    /** Starts it again with what it has stored, and returns when it serves: for that a majority has to run. */
+    /** Restarts the member with its data, and blocks until it is ready, which requires a quorum. */
     void start();
 
-    /** Stops it in order: calls under way are answered, and a leader hands over first. */
+    /** Stops the member gracefully: requests in flight complete, and a leader transfers leadership first. */
     void stop();
 
-    /** Ends it at once, as {@code kill -9} does: calls under way are not answered. */
+    /** Stops the member abruptly, like {@code kill -9}: requests in flight get no response. */
     void kill();
 
-    /** Lets it answer nobody until {@link #resume}: its connections stay open. */
+    /** Suspends the member until {@link #resume}. It responds to nothing, but its connections stay open. */
     void pause();
 
-    /** Lets it go on where it was paused. */
+    /** Resumes a paused member. */
     void resume();
 
-    /** Cuts it off from all other members until {@link KvorumCluster#heal}. Clients still reach it. */
+    /** Partitions the member from all others until {@link KvorumCluster#heal}. Clients can still reach it. */
     void isolate();
 
-    /** Makes each write to its disk take longer, until {@link KvorumCluster#heal}. Only if it keeps everything in memory. */
+    /** Delays each disk write until {@link KvorumCluster#heal}. Only for in-memory clusters. */
     void slowDisk(Duration delay);
 
-    /** Fills its disk until {@link KvorumCluster#heal}: it refuses writes, and reads go on. Only if it keeps everything in memory. */
+    /** Simulates a full disk until {@link KvorumCluster#heal}: writes fail and reads succeed. Only for in-memory clusters. */
     void fullDisk();
 }

@@ -9,19 +9,20 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives the tests of a class an etcd, which starts when the first parameter asks for it and is gone after the last test that has it.
+ * Provides an etcd-compatible cluster to the tests of a class. It starts when a parameter first needs it, and stops after the last test
+ * that uses it.
  *
- * <p>Tests, {@code @BeforeEach}, {@code @AfterEach}, and with a shared cluster also {@code @BeforeAll} and constructors, can have these
- * parameters:
+ * <p>Test methods, {@code @BeforeEach} and {@code @AfterEach} methods can declare the following parameters. With a shared cluster, so can
+ * {@code @BeforeAll} methods and constructors.
  *
  * <ul>
- *   <li>{@code URI}: where clients connect; {@code String}: the same for all members, with commas
- *   <li>{@link KvorumCluster}: to stop members, cut links, fill disks, or move the time
- *   <li>{@code io.kvorum.client.EtcdClient}, if the test has {@code kvorum-client}
- *   <li>{@code io.kvorum.api.rpc.Services} and {@code io.kvorum.testing.TestCluster}, if it has {@code kvorum-testing}
+ *   <li>{@code URI}: the client URL of the first member; {@code String}: those of all members, separated by commas
+ *   <li>{@link KvorumCluster}: to stop members, inject network and disk faults, or advance the clock
+ *   <li>{@code io.kvorum.client.EtcdClient}, if the project depends on {@code kvorum-client}
+ *   <li>{@code io.kvorum.api.rpc.Services} and {@code io.kvorum.testing.TestCluster}, if it depends on {@code kvorum-testing}
  * </ul>
  *
- * <p>In a {@code @ParameterizedTest}, {@code URI} and {@code String} are its arguments: take the {@link KvorumCluster} there.
+ * <p>In a {@code @ParameterizedTest}, {@code URI} and {@code String} parameters are test arguments; use {@link KvorumCluster} there.
  */
 @Documented
 @Inherited
@@ -29,21 +30,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @ExtendWith(KvorumExtension.class)
 public @interface KvorumTest {
-    /** Members of the cluster, 1 to 7. */
+    /** The number of members, 1 to 7. */
     int members() default 1;
 
     /** Which tests share a cluster. */
     Lifetime lifetime() default Lifetime.TEST;
 
-    /** Keeps the data in a temporary directory, by the log and the storage of a real server, instead of in memory. */
+    /** Stores the data in a temporary directory, with the production write-ahead log and storage, instead of in memory. */
     boolean onDisk() default false;
 
-    /** Serves by TLS only; {@link KvorumCluster#certificate} is what clients have to trust. */
+    /** Requires TLS for clients, which must trust {@link KvorumCluster#certificate}. */
     boolean tls() default false;
 
-    /** Users as {@code name:password}, or as {@code name:password:prefix} if they may use the keys below a prefix only. */
+    /** Users as {@code name:password}, or as {@code name:password:prefix} to restrict them to a key prefix. Enables authentication. */
     String[] users() default {};
 
-    /** Settings of the server, as {@code name=value}. */
+    /** Server settings, as {@code name=value}. */
     String[] settings() default {};
 }

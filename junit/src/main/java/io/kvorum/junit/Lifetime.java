@@ -1,11 +1,11 @@
 package io.kvorum.junit;
 
-/** Which tests have the same cluster. */
+/** Which tests share a cluster. */
 public enum Lifetime {
-    /** Each has its own. */
+    /** Each test gets its own cluster. */
     TEST,
-    /** All of a class, and of the classes nested in it. */
+    /** The tests of a class and of its nested classes share a cluster. */
     CLASS,
-    /** All of a run whose clusters are described alike. */
+    /** All tests of a run that have the same configuration share a cluster. */
     RUN
 }

@@ -46,7 +46,7 @@ final class PackedFiles {
             end--;
         }
         if (end < 0) {
-            throw new ZipException(file + " is no jar");
+            throw new ZipException(file + " is not a jar file");
         }
         int header = jar.getInt(end + 16);
         while (header < end && jar.getInt(header) != END_OF_DIRECTORY) {

@@ -60,14 +60,14 @@ record Plan(int members, Lifetime lifetime, boolean onDisk, boolean tls, List<St
     }
 
     private static IllegalArgumentException misspelt(String element, String text, String form) {
-        return new IllegalArgumentException("@KvorumTest(" + element + " = \"" + text + "\"): write " + form);
+        return new IllegalArgumentException("@KvorumTest(" + element + " = \"" + text + "\"): expected " + form);
     }
 
     private static Path makeDirectory() {
         try {
             return Files.createTempDirectory("kvorum-test-");
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot make a directory for the cluster", failure);
+            throw new UncheckedIOException("cannot create a directory for the cluster", failure);
         }
     }
 

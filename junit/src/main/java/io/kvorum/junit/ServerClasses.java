@@ -52,7 +52,8 @@ final class ServerClasses {
         try {
             Path jar = Path.of(source.getLocation().toURI());
             if (Files.isDirectory(jar)) {
-                throw new IllegalStateException(jar + " has no server, as it was not packaged: add kvorum-testing");
+                throw new IllegalStateException(
+                        jar + " does not contain the server, because it is not the packaged jar; add kvorum-testing");
             }
             return Class.forName(TEST_CLUSTER, false, new NestedLoader(jar));
         } catch (IOException | URISyntaxException failure) {

@@ -1,6 +1,6 @@
 /**
- * A real etcd in a JUnit test: {@link io.kvorum.junit.KvorumTest} on the class, and a parameter where it is needed. The server and its
- * libraries come in one jar and are loaded apart from those of the test, so that no version of either meets the other's.
+ * Runs an etcd-compatible server in JUnit tests: annotate the class with {@link io.kvorum.junit.KvorumTest} and declare a parameter. The
+ * server and its libraries are loaded by a separate class loader, so their versions cannot conflict with those of the test.
  */
 @NullMarked
 package io.kvorum.junit;

@@ -6,10 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * Waits for a condition, and says what it waited for in vain. It asks again every few milliseconds, on the thread that calls; an
- * interrupted thread goes on waiting until the limit.
- */
+/** Polls a condition every few milliseconds on the calling thread. An interrupt does not end the wait. */
 public final class Await {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final long PAUSE_NANOS = 5_000_000;
@@ -17,43 +14,43 @@ public final class Await {
     private Await() {}
 
     /**
-     * Returns when the condition holds.
+     * Blocks until the condition is true.
      *
-     * @param what for the error's message
-     * @throws AssertionError if it does not hold within 90 seconds: enough for a busy machine
+     * @param what describes the condition in the error message
+     * @throws AssertionError after 90 seconds, which is enough for a busy machine
      */
     public static void until(Supplier<String> what, BooleanSupplier condition) {
         until(LIMIT, what, condition);
     }
 
     /**
-     * Returns when the condition holds.
+     * Blocks until the condition is true.
      *
-     * @param what for the error's message
-     * @throws AssertionError if it does not hold within the limit
+     * @param what describes the condition in the error message
+     * @throws AssertionError if the time limit expires first
      */
     public static void until(Duration limit, Supplier<String> what, BooleanSupplier condition) {
         answer(limit, what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
     }
 
     /**
-     * Asks until there is an answer, and returns it.
+     * Polls until the supplier returns a value, and returns that value.
      *
-     * @param what for the error's message
-     * @throws AssertionError if there is none within the limit
+     * @param what describes the expected value in the error message
+     * @throws AssertionError if the time limit expires first
      */
     public static <T> T answer(Duration limit, Supplier<String> what, Supplier<Optional<T>> question) {
         return answerWithin(limit, question)
-                .orElseThrow(() -> new AssertionError("not within " + limit + ": " + what.get()));
+                .orElseThrow(() -> new AssertionError("timed out after " + limit + ": " + what.get()));
     }
 
-    /** Whether the condition came to hold within the limit. */
+    /** Returns whether the condition became true within the time limit. */
     public static boolean holdsWithin(Duration limit, BooleanSupplier condition) {
         return answerWithin(limit, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty())
                 .isPresent();
     }
 
-    /** Lets others go on for a while: to meet them at another moment each time, never to wait for something. */
+    /** Sleeps. Use it to vary the timing of a test, never to wait for a condition. */
     public static void pause(Duration duration) {
         holdsWithin(duration, () -> false);
     }

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A server, or another program, that a test runs as a process of its own: what it prints goes to a file, signals can be sent to it, and it
- * ends when this JVM does. Any thread.
+ * A server or another program that a test runs as a child process. Its output goes to a file, it can be sent signals, and it is killed when
+ * this JVM exits. Thread-safe.
  */
 public final class ChildProcess implements AutoCloseable {
-    /** The exit status after {@link #kill}. A process that ended by itself has another one. */
+    /** The exit status after {@link #kill}. */
     public static final int KILLED = 137;
 
     private static final Duration END_LIMIT = Duration.ofSeconds(90);
@@ -35,9 +35,9 @@ public final class ChildProcess implements AutoCloseable {
      * Starts a program.
      *
      * @param command the program and its arguments
-     * @param directory in which it works
-     * @param log where its output goes; what was there is deleted
-     * @param variables of its environment, in addition to those of this JVM
+     * @param directory its working directory
+     * @param log the file for its standard output and standard error; overwritten if it exists
+     * @param variables environment variables to add to those of this JVM
      * @throws UncheckedIOException if it cannot be started
      */
     public static ChildProcess start(List<String> command, Path directory, Path log, Map<String, String> variables) {
@@ -54,8 +54,8 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * The command that runs Kvorum's server with the {@code java} and the class path of this JVM; the server's flags come behind it. The
-     * server has 512 MiB of heap, and also ends if this JVM is killed.
+     * Returns the command that runs the Kvorum server with this JVM's {@code java} and class path; append the server's flags. The server
+     * has a 512 MiB heap, and exits even if this JVM is killed.
      */
     public static List<String> server() {
         return List.of(
@@ -91,7 +91,7 @@ public final class ChildProcess implements AutoCloseable {
         });
     }
 
-    /** Everything it has printed, also after its end. */
+    /** Returns all output so far. Also works after the process has exited. */
     public String log() {
         try {
             return Files.readString(log);
@@ -100,27 +100,27 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** Its number for the operating system. */
+    /** Returns the process ID. */
     public long pid() {
         return process.pid();
     }
 
-    /** Whether it has not ended; true for one that is paused. */
+    /** Returns whether the process has not exited. A paused process is alive. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** Ends it by SIGKILL, and waits for that. Does nothing if it has ended. */
+    /** Sends SIGKILL and waits for the process to exit. Does nothing if it has already exited. */
     public void kill() {
         process.destroyForcibly();
         exitStatus();
     }
 
     /**
-     * Asks it by SIGTERM to end, and waits until it has.
+     * Sends SIGTERM and waits for the process to exit.
      *
      * @return its exit status
-     * @throws IllegalStateException if it does not end within 90 seconds, with what it has printed
+     * @throws IllegalStateException if it does not exit within 90 seconds; the message includes its output
      */
     public int stop() {
         process.destroy();
@@ -128,19 +128,19 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Waits for its end.
+     * Waits for the process to exit and returns its exit status.
      *
-     * @throws IllegalStateException if it does not end within 90 seconds, with what it has printed
+     * @throws IllegalStateException if it does not exit within 90 seconds; the message includes its output
      */
     public int exitStatus() {
         if (!endsWithin(END_LIMIT)) {
-            throw new IllegalStateException("process " + pid() + " does not end:\n" + log());
+            throw new IllegalStateException("process " + pid() + " did not exit in time:\n" + log());
         }
         return process.exitValue();
     }
 
     /**
-     * Waits for its end for a while, and says whether it has ended.
+     * Waits up to the time limit, and returns whether the process has exited.
      *
      * @throws IllegalStateException if this thread is interrupted
      */
@@ -158,10 +158,10 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Sends it a signal; only where there is a program {@code kill}, which Windows lacks.
+     * Sends a signal. Requires the {@code kill} program, so it does not work on Windows.
      *
-     * @param name without SIG, such as STOP or CONT
-     * @throws IllegalStateException if that fails: the process has ended, say
+     * @param name the signal's name without SIG, such as STOP or CONT
+     * @throws IllegalStateException if sending fails, for example because the process has exited
      */
     public void signal(String name) {
         try {
@@ -177,7 +177,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** The same as {@link #kill}. */
+    /** Same as {@link #kill}. */
     @Override
     public void close() {
         kill();

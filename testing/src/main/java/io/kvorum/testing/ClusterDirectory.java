@@ -21,7 +21,7 @@ record ClusterDirectory(Path path, boolean temporary) {
                     ? new ClusterDirectory(Files.createTempDirectory("kvorum-cluster-"), true)
                     : new ClusterDirectory(Files.createDirectories(given), false);
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot make a directory for the cluster", failure);
+            throw new UncheckedIOException("cannot create a directory for the cluster", failure);
         }
     }
 

@@ -99,7 +99,7 @@ final class EmbeddedMember implements MemberHost {
             throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
         } catch (TimeoutException late) {
             throw new AssertionError(
-                    "member " + name + " does not serve after " + START_SECONDS + " s: does it reach a majority?",
+                    "member " + name + " is not ready after " + START_SECONDS + " s; check that it can reach a quorum",
                     late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -130,7 +130,7 @@ final class EmbeddedMember implements MemberHost {
     @Override
     public void pause() {
         if (server == null) {
-            throw new IllegalStateException("member " + name + " does not run: start() starts it");
+            throw new IllegalStateException("member " + name + " is not running; call start() first");
         }
         if (pause == null) {
             pause = parts.pause();
@@ -149,8 +149,8 @@ final class EmbeddedMember implements MemberHost {
     @Override
     public Disk disk() {
         if (!inMemory) {
-            throw new UnsupportedOperationException("member " + name
-                    + " has a real disk: only one that keeps everything in memory can have a slow or full one");
+            throw new UnsupportedOperationException(
+                    "member " + name + " stores its data on disk; disk faults need an in-memory cluster");
         }
         return parts.disk();
     }
@@ -162,7 +162,7 @@ final class EmbeddedMember implements MemberHost {
 
     @Override
     public String log() {
-        throw new UnsupportedOperationException("member " + name + " runs in this JVM, whose log has its messages");
+        throw new UnsupportedOperationException("member " + name + " runs in this JVM and logs to this JVM's log");
     }
 
     @Override
@@ -193,7 +193,7 @@ final class EmbeddedMember implements MemberHost {
     public Services services() {
         Kvorum running = server;
         if (running == null) {
-            throw new IllegalStateException("member " + name + " does not run: start() starts it");
+            throw new IllegalStateException("member " + name + " is not running; call start() first");
         }
         return running.services();
     }

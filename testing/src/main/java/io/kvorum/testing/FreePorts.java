@@ -8,11 +8,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for servers that are stopped and started again. They lie below the range from which systems take the ports of
- * outgoing connections: one of these could take the port while its server is down, and even connect to itself there.
+ * Allocates ports for servers that are restarted. They are below the ephemeral port range, because an outgoing connection could otherwise
+ * take the port while its server is down, or even connect to itself.
  *
- * <p>A build that runs tests in several processes at once gives each a range of its own, so that none takes the port of
- * another one's stopped server: {@code -Dkvorum.testing.ports=11000-11999}.
+ * <p>If a build runs tests in parallel processes, give each its own range so that none takes the port of another's stopped server:
+ * {@code -Dkvorum.testing.ports=11000-11999}.
  */
 public final class FreePorts {
     private static final String[] RANGE =
@@ -26,7 +26,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /** A port that is free now and that this process did not name before. */
+    /** Returns a port that is currently free and that this process has not returned before. */
     public static int next() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), LAST - FIRST);

@@ -36,7 +36,7 @@ record MemberFiles(Path home, String member) {
             Files.writeString(file, port + "\n");
             return port;
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot keep a port in " + file, failure);
+            throw new UncheckedIOException("cannot save the port in " + file, failure);
         }
     }
 }

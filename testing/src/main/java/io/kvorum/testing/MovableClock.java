@@ -10,7 +10,7 @@ final class MovableClock implements Clock {
 
     void forward(Duration by) {
         if (by.isNegative()) {
-            throw new IllegalArgumentException("time goes forward only, not by " + by);
+            throw new IllegalArgumentException("the clock can only advance, but the duration is " + by);
         }
         ahead.addAndGet(by.toNanos());
     }

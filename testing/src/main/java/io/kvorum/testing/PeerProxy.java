@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Stands before a member's peer port and can delay or swallow what passes: from everybody, or from one process. Connections stay
- * open then, as they do when a cable is cut; healing closes the connections that lost bytes. Any thread.
+ * A TCP proxy in front of a member's peer port that can delay or drop traffic, either all of it or that of one process. Connections stay
+ * open while traffic is dropped, as with a cut cable. Thread-safe.
  *
- * <p>Processes are told apart on Linux only: elsewhere, what concerns one process has no effect.
+ * <p>Processes can be identified only on Linux. On other systems, faults for a single process have no effect.
  */
 public final class PeerProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
@@ -32,11 +32,11 @@ public final class PeerProxy implements AutoCloseable {
     private volatile boolean allCut;
 
     /**
-     * Listens from now on, on the loopback address.
+     * Starts listening on the loopback address.
      *
-     * @param port to which the others connect
-     * @param target the port behind it, on the same machine; nothing needs to listen there yet
-     * @throws UncheckedIOException if the port is taken
+     * @param port the port to which peers connect
+     * @param target the local port to forward to; nothing needs to listen on it yet
+     * @throws UncheckedIOException if the port is in use
      */
     public PeerProxy(int port, int target) {
         this.target = target;
@@ -45,7 +45,7 @@ public final class PeerProxy implements AutoCloseable {
             listener.setReuseAddress(true);
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot listen at port " + port, failure);
+            throw new UncheckedIOException("cannot listen on port " + port, failure);
         }
         start("peer-proxy-" + port, this::accept);
     }
@@ -56,27 +56,27 @@ public final class PeerProxy implements AutoCloseable {
         thread.start();
     }
 
-    /** Where it listens. */
+    /** Returns the port on which the proxy listens. */
     public int port() {
         return listener.getLocalPort();
     }
 
-    /** Swallows everything from now on. */
+    /** Drops all traffic until {@link #heal}. */
     public void cutAll() {
         allCut = true;
     }
 
-    /** Swallows what comes from and goes to one process. */
+    /** Drops the traffic to and from one process until {@link #heal}. */
     public void cut(long processId) {
         cutProcesses.add(processId);
     }
 
-    /** Makes what comes from and goes to one process take longer; zero ends that. */
+    /** Delays the traffic to and from one process. Zero removes the delay. */
     public void delay(long processId, Duration delay) {
         delays.put(processId, delay);
     }
 
-    /** Lets everything pass again, without delay; connections that lost something end. */
+    /** Removes all faults, and closes the connections that have lost data. */
     public void heal() {
         allCut = false;
         cutProcesses.clear();
@@ -84,7 +84,7 @@ public final class PeerProxy implements AutoCloseable {
         passages.stream().filter(passage -> passage.damaged).forEach(Passage::close);
     }
 
-    /** How many pieces of data, and attempts to connect, went nowhere: what a test injected. */
+    /** Returns the number of dropped data chunks and connection attempts, so that a test can check that its fault took effect. */
     public long swallowed() {
         return swallowed.get();
     }
@@ -171,7 +171,7 @@ public final class PeerProxy implements AutoCloseable {
         }
     }
 
-    /** Ends all connections, and listens no more. */
+    /** Closes all connections and stops listening. */
     @Override
     public void close() {
         try {

@@ -100,7 +100,7 @@ final class ProcessMember implements MemberHost {
     private boolean serves(ChildProcess started) {
         if (!started.isAlive()) {
             throw new IllegalStateException(
-                    "member " + name + " ended with status " + started.exitStatus() + ":\n" + started.log());
+                    "member " + name + " exited with status " + started.exitStatus() + ":\n" + started.log());
         }
         return status().filter(status -> status.getLeader() != 0).isPresent();
     }
@@ -139,8 +139,8 @@ final class ProcessMember implements MemberHost {
 
     @Override
     public Disk disk() {
-        throw new UnsupportedOperationException("member " + name
-                + " is a process with a real disk: only one in this JVM and in memory can have a slow or full one");
+        throw new UnsupportedOperationException(
+                "member " + name + " is a child process; disk faults need an in-memory cluster in this JVM");
     }
 
     private void signal(String signal) {
@@ -155,7 +155,7 @@ final class ProcessMember implements MemberHost {
     private ChildProcess started() {
         ChildProcess started = process;
         if (started == null) {
-            throw new IllegalStateException("member " + name + " was never started: start() starts it");
+            throw new IllegalStateException("member " + name + " was never started; call start() first");
         }
         return started;
     }
@@ -174,8 +174,7 @@ final class ProcessMember implements MemberHost {
 
     @Override
     public Services services() {
-        throw new UnsupportedOperationException(
-                "member " + name + " is a process of its own: clients reach it at " + endpoint);
+        throw new UnsupportedOperationException("member " + name + " is a child process; connect to it at " + endpoint);
     }
 
     @Override

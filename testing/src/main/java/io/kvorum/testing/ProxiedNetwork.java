@@ -74,8 +74,8 @@ final class ProxiedNetwork implements Faults {
     private static void requireOwners() {
         if (!SocketOwners.areKnown()) {
             throw new UnsupportedOperationException(
-                    "faults between processes need Linux, where /proc tells which process has a"
-                            + " connection; members in this JVM, without processes(), can be cut off everywhere");
+                    "network faults between processes need Linux, where /proc shows which process owns a"
+                            + " connection; on other systems, run the members in this JVM, without processes()");
         }
     }
 }

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of one to seven members, in this JVM or as processes. Closing it ends all of them and deletes what they kept, unless that
- * lies in a directory that was given. Any thread.
+ * A cluster of one to seven members, in this JVM or as child processes. Closing it stops all members and deletes their data, unless
+ * {@link Builder#directory} was set. Thread-safe.
  */
 public final class TestCluster implements AutoCloseable {
     private static final int SIZE_MAX = 7;
@@ -58,38 +58,38 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Begins to describe a cluster, which keeps everything in memory unless {@link Builder#directory} says otherwise.
+     * Returns a builder. Members in this JVM keep their data in memory unless {@link Builder#directory} is set.
      *
-     * @param size 1 to 7; two members survive the loss of none, three that of one, five that of two
+     * @param size 1 to 7; three members tolerate one failure, and five tolerate two
      */
     public static Builder of(int size) {
         if (size < 1 || size > SIZE_MAX) {
-            throw new IllegalArgumentException("a cluster of " + size + " members; 1 to " + SIZE_MAX + " are possible");
+            throw new IllegalArgumentException("a cluster must have 1 to " + SIZE_MAX + " members, not " + size);
         }
         return new Builder(size);
     }
 
-    /** All members, also those that do not run. */
+    /** Returns all members, including stopped ones. */
     public List<TestMember> members() {
         return members;
     }
 
-    /** The member called {@code n<number>}. */
+    /** Returns the member named {@code n<number>}. */
     public TestMember member(int number) {
         return members.get(number - 1);
     }
 
-    /** Client URLs of all members, with commas, as clients of etcd take them. */
+    /** Returns the client URLs of all members, separated by commas. */
     public String endpoints() {
         return members.stream().map(TestMember::endpoint).collect(Collectors.joining(","));
     }
 
-    /** The certificate that clients have to trust, as a file in PEM form; empty unless {@link Builder#tls} was called. */
+    /** Returns the PEM file of the certificate that clients must trust; empty unless {@link Builder#tls} was called. */
     public Optional<Path> certificate() {
         return certificate;
     }
 
-    /** A client of all members, with the rights of root. It is closed with the cluster. */
+    /** Returns a client for all members, logged in as root if authentication is enabled. It is closed with the cluster. */
     public synchronized EtcdClient client() {
         if (client == null) {
             client = newClient(members, !users.isEmpty());
@@ -97,17 +97,17 @@ public final class TestCluster implements AutoCloseable {
         return client;
     }
 
-    /** With which clients call as {@code root}; empty if the cluster has no users. */
+    /** Returns the password of {@code root}; empty if authentication is disabled. */
     public Optional<String> rootPassword() {
         return users.isEmpty() ? Optional.empty() : Optional.of(users.rootPassword());
     }
 
-    /** Stores a value, with the rights of root. It asks the {@link #leader}, so members that are cut off or paused do not matter. */
+    /** Puts a value as root. The request goes to the {@link #leader}, so partitioned or paused members do not affect it. */
     public void put(String key, String value) {
         leaderClient().put(key, value);
     }
 
-    /** What is stored under a key, by the word of the {@link #leader}. */
+    /** Reads the value of a key from the {@link #leader}; empty if the key does not exist. */
     public Optional<String> get(String key) {
         return leaderClient().get(key);
     }
@@ -125,9 +125,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * The member that leads; waits until exactly one of those that run and are not cut off does.
+     * Returns the leader. Blocks until exactly one running, unpartitioned member is the leader.
      *
-     * @throws AssertionError if none does within a minute, with what each member says
+     * @throws AssertionError if there is none within a minute; the message lists the members
      */
     public TestMember leader() {
         return await("one leader", () -> {
@@ -140,10 +140,10 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until all members that run follow one leader in one term: after {@link #heal()} or a start, say. Until then calls may end
-     * with errors that pass, such as {@code leader changed}.
+     * Blocks until all running members follow the same leader in the same term. Call it after {@link #heal()} or a restart: until then,
+     * requests can fail with transient errors such as {@code leader changed}.
      *
-     * @throws AssertionError if they do not within a minute
+     * @throws AssertionError if they do not agree within a minute
      */
     public void awaitAgreement() {
         await("one leader that all follow", () -> {
@@ -164,52 +164,52 @@ public final class TestCluster implements AutoCloseable {
         return Await.answer(AWAIT_LIMIT, () -> what + " of " + members, question);
     }
 
-    /** A member that runs and does not lead. */
+    /** Returns a running member that is not the leader. */
     public TestMember follower() {
         TestMember leader = leader();
         return members.stream()
                 .filter(member -> member != leader && member.isRunning())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("only the leader runs: " + members));
+                .orElseThrow(() -> new IllegalStateException("only the leader is running: " + members));
     }
 
     /**
-     * Cuts the link between two members, in both directions.
+     * Drops all messages between two members, in both directions, until {@link #heal()}.
      *
-     * @throws UnsupportedOperationException if they are processes, and the system is not Linux
+     * @throws UnsupportedOperationException if the members are processes and the system is not Linux
      */
     public void cut(TestMember one, TestMember other) {
         network.cut(one.name(), other.name());
     }
 
     /**
-     * Makes all messages from and to a member take longer.
+     * Delays all peer messages to and from a member, until {@link #heal()}.
      *
-     * @throws UnsupportedOperationException if the members are processes, and the system is not Linux
+     * @throws UnsupportedOperationException if the members are processes and the system is not Linux
      */
     public void delay(TestMember member, Duration delay) {
         network.delay(member.name(), delay);
     }
 
-    /** Mends all links and disks, and ends all delays. */
+    /** Removes all injected network and disk faults. */
     public void heal() {
         network.heal();
         members.forEach(TestMember::mendDisk);
     }
 
     /**
-     * Moves the time of all members forward: leases end that would have ended by then.
+     * Advances the clock of all members. Leases whose TTL has passed expire.
      *
      * @throws UnsupportedOperationException if the members are processes
      */
     public void forward(Duration by) {
         if (members.get(0).isProcess()) {
-            throw new UnsupportedOperationException("processes have the time of this machine");
+            throw new UnsupportedOperationException("the clock of child processes cannot be advanced");
         }
         clock.forward(by);
     }
 
-    /** Ends all members. May be repeated. */
+    /** Stops all members. Idempotent. */
     @Override
     public synchronized void close() {
         memberClients.values().forEach(EtcdClient::close);
@@ -221,7 +221,7 @@ public final class TestCluster implements AutoCloseable {
         directory.release();
     }
 
-    /** Describes a cluster. One thread; each {@link #start} makes another cluster. */
+    /** Configures a cluster. Not thread-safe. Each {@link #start} creates a new cluster. */
     public static final class Builder {
         private final int size;
         private final Map<String, String> settings = new LinkedHashMap<>();
@@ -235,8 +235,8 @@ public final class TestCluster implements AutoCloseable {
         }
 
         /**
-         * Keeps log and rows on disk, each member in a folder of its own below this directory, with the parts of a real server. It
-         * stays when the cluster is closed, and the next one goes on with it if it has the same size.
+         * Stores each member's data in a subdirectory of this directory, with the production write-ahead log and storage. The data is kept
+         * when the cluster is closed, and a later cluster of the same size reuses it.
          */
         public Builder directory(Path newDirectory) {
             directory = newDirectory;
@@ -244,22 +244,22 @@ public final class TestCluster implements AutoCloseable {
         }
 
         /**
-         * Serves clients by TLS only, with a certificate of its own for {@code localhost} and its addresses. Clients trust {@link
-         * TestCluster#certificate}.
+         * Requires TLS for clients, with a generated certificate for {@code localhost} and its addresses. Clients must trust
+         * {@link TestCluster#certificate}.
          */
         public Builder tls() {
             tls = true;
             return this;
         }
 
-        /** Adds a user who may read and write all keys; with the first one, the cluster begins to ask who calls. */
+        /** Adds a user who can read and write all keys. Adding a user enables authentication. */
         public Builder user(String name, String password) {
             return user(name, password, "");
         }
 
         /**
-         * Adds a user who may read and write the keys below a prefix. There is always a {@code root} who may do everything: its password
-         * is {@code root}, unless it is added here.
+         * Adds a user who can read and write the keys with a prefix. The user {@code root} is always created; its password is {@code root}
+         * unless it is added explicitly.
          */
         public Builder user(String name, String password, String prefix) {
             users.add(name, password, prefix);
@@ -267,15 +267,15 @@ public final class TestCluster implements AutoCloseable {
             return this;
         }
 
-        /** Any setting, for all members, by its flag's name without dashes. */
+        /** Sets a server setting for all members. The name is that of the flag, without the leading dashes. */
         public Builder setting(String name, String value) {
             settings.put(name, value);
             return this;
         }
 
         /**
-         * Makes each member a process of its own, which can also be paused. It has the Java and the class path of this JVM, keeps its
-         * data on disk, and ends with this JVM at the latest.
+         * Runs each member as a child process with this JVM's Java and class path. The members store their data on disk, and exit when this
+         * JVM does.
          */
         public Builder processes() {
             program = ChildProcess.server();
@@ -283,8 +283,8 @@ public final class TestCluster implements AutoCloseable {
         }
 
         /**
-         * Makes each member a process that runs this program: {@code bin/kvorum} of an unpacked archive, say, with plug-ins beside it. If
-         * this JVM is killed, and not ended, such members go on.
+         * Runs each member as a process of this program, such as {@code bin/kvorum} of an unpacked archive with plug-ins. These members
+         * keep running if this JVM is killed with SIGKILL.
          */
         public Builder program(Path executable) {
             program = List.of(executable.toAbsolutePath().toString());
@@ -292,9 +292,9 @@ public final class TestCluster implements AutoCloseable {
         }
 
         /**
-         * Starts all members, side by side; returns when all of them serve.
+         * Starts all members in parallel and blocks until they are ready.
          *
-         * @throws RuntimeException if one cannot start, with the reason; none runs then
+         * @throws RuntimeException if a member cannot start; the others are stopped
          */
         public TestCluster start() {
             ClusterDirectory home = ClusterDirectory.of(directory);
@@ -338,7 +338,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Starts all members that do not run, side by side, as each start waits for a majority; returns when they serve. */
+    /** Starts all stopped members and blocks until they are ready. They start in parallel, because each waits for a quorum. */
     public void start() {
         CompletableFuture<?>[] starts = members.stream()
                 .map(member -> CompletableFuture.runAsync(

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of a {@link TestCluster}. It runs, or it does not; what it has stored stays until the cluster is closed. Any thread;
- * calls that change it wait for one another.
+ * A member of a {@link TestCluster}. Its data survives restarts until the cluster is closed. Thread-safe; calls that change its state run
+ * one at a time.
  */
 public final class TestMember {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
@@ -30,12 +30,12 @@ public final class TestMember {
         this.network = network;
     }
 
-    /** {@code n1}, {@code n2}, … in the order in which the cluster lists them. */
+    /** Returns {@code n1}, {@code n2}, … in the order of {@link TestCluster#members}. */
     public String name() {
         return name;
     }
 
-    /** Where clients connect, as a URL; the same after each start. */
+    /** Returns the client URL, which stays the same across restarts. */
     public String endpoint() {
         return host.endpoint();
     }
@@ -44,56 +44,56 @@ public final class TestMember {
         return host instanceof ProcessMember;
     }
 
-    /** Under which the other members know it. In this JVM it is only a name: no socket belongs to it. */
+    /** Returns the peer URL. For a member in this JVM it is only an identifier; nothing listens on it. */
     public String peerUrl() {
         return host.peerUrl();
     }
 
     /**
-     * The services of the running server, for calls without a socket. Only for a member in this JVM.
+     * Returns the server's services, for calls that bypass the network. Only for a member in this JVM.
      *
-     * @throws IllegalStateException if it does not run
-     * @throws UnsupportedOperationException if it is a process of its own: call it at its {@link #endpoint}
+     * @throws IllegalStateException if the member is not running
+     * @throws UnsupportedOperationException if it is a child process; connect to its {@link #endpoint} instead
      */
     public Services services() {
         return host.services();
     }
 
-    /** Whether it runs; false for one that is paused. */
+    /** Returns whether the member is running and not paused. */
     public boolean isRunning() {
         return host.isRunning();
     }
 
     /**
-     * Starts it again with what it has stored, and returns when it serves: for that a majority has to run. Blocks. Does nothing if
-     * it runs; one that is paused goes on.
+     * Restarts the member with its data, and blocks until it is ready, which requires a quorum. Resumes a paused member, and does nothing
+     * if it is running.
      *
-     * @throws IllegalStateException if its process ends, with what it has printed
-     * @throws AssertionError if it does not serve within 90 seconds
+     * @throws IllegalStateException if its process exits; the message includes its output
+     * @throws AssertionError if it is not ready within 90 seconds
      */
     public synchronized void start() {
         host.start();
     }
 
     /**
-     * Stops it in order: calls under way are answered, and a leader hands over first. Blocks. Does nothing if it is down; one that is
-     * paused goes on before.
+     * Stops the member gracefully and blocks until it is down: requests in flight complete, and a leader transfers leadership first. A
+     * paused member is resumed first. Does nothing if it is down.
      */
     public synchronized void stop() {
         host.stop();
     }
 
     /**
-     * Ends it at once, as {@code kill -9} does: calls under way are not answered, nobody is told. What it has written is there at
-     * the next start. Blocks until it is gone. Does nothing if it is down.
+     * Stops the member abruptly, like {@code kill -9}, and blocks until it is down. Requests in flight get no response, and peers are not
+     * notified. Data that it has written is kept. Does nothing if it is down.
      */
     public synchronized void kill() {
         host.kill();
     }
 
     /**
-     * Lets it do nothing until {@link #resume}, as a machine does that is out of memory or moved elsewhere: its connections stay open
-     * (SIGSTOP). One in this JVM stops its work: it answers neither calls nor members.
+     * Suspends the member until {@link #resume}, like a machine that is swapping or being migrated. It responds to neither clients nor
+     * peers, but its connections stay open. A child process gets SIGSTOP.
      *
      * @throws IllegalStateException if it is down
      */
@@ -102,7 +102,7 @@ public final class TestMember {
     }
 
     /**
-     * Lets it go on where it was paused (SIGCONT). Does nothing if it runs.
+     * Resumes a paused member (SIGCONT). Does nothing if it is running.
      *
      * @throws IllegalStateException if its process is down
      */
@@ -111,54 +111,54 @@ public final class TestMember {
     }
 
     /**
-     * Makes each write of its log to its disk take longer, until {@link TestCluster#heal()}.
+     * Delays each write to its write-ahead log until {@link TestCluster#heal()}.
      *
-     * @throws UnsupportedOperationException if it does not keep everything in memory
+     * @throws UnsupportedOperationException if its data is not in memory
      */
     public void slowDisk(Duration delay) {
         host.disk().slow(delay);
     }
 
     /**
-     * Fills its disk until {@link TestCluster#heal()}: it refuses writes of clients with {@code etcdserver: no space}, and reads go on.
+     * Simulates a full disk until {@link TestCluster#heal()}: writes fail with {@code etcdserver: no space}, and reads succeed.
      *
-     * @throws UnsupportedOperationException if it does not keep everything in memory
+     * @throws UnsupportedOperationException if its data is not in memory
      */
     public void fullDisk() {
         host.disk().fill();
     }
 
-    /** Ends what the two methods above did. */
+    /** Undoes {@link #slowDisk} and {@link #fullDisk}. */
     void mendDisk() {
         host.mendDisk();
     }
 
     /**
-     * Everything its process has printed since its last start, also if it is down.
+     * Returns the output of its process since the last start. Also works while it is down.
      *
-     * @throws UnsupportedOperationException if it runs in this JVM, whose log has its messages
+     * @throws UnsupportedOperationException if it runs in this JVM, where it logs to this JVM's log
      */
     public String log() {
         return host.log();
     }
 
     /**
-     * Cuts it off from all other members, in both directions, until {@link TestCluster#heal()}. Clients still reach it.
+     * Partitions the member from all others, in both directions, until {@link TestCluster#heal()}. Clients can still reach it.
      *
-     * @throws UnsupportedOperationException if it is a process of its own, and the system is not Linux
+     * @throws UnsupportedOperationException if it is a child process and the system is not Linux
      */
     public void isolate() {
         network.isolate(name);
     }
 
-    /** Whether it runs and says that it leads. A member that was cut off may say so for an election timeout. */
+    /** Returns whether the member is running and considers itself the leader. A partitioned leader can do so for an election timeout. */
     public boolean leads() {
         return status().filter(
                         status -> status.getLeader() == status.getHeader().getMemberId())
                 .isPresent();
     }
 
-    /** What it says of itself; empty if it does not run, or does not answer within seconds. */
+    /** Returns the member's status; empty if it is not running or does not respond within a few seconds. */
     public Optional<StatusResponse> status() {
         Supplier<EtcdClient> caller = root;
         if (caller == null || !host.isRunning()) {
@@ -175,7 +175,7 @@ public final class TestMember {
         }
     }
 
-    /** From now on it answers only those who say who they are. */
+    /** Sets the client to use once authentication is enabled. */
     void askAs(Supplier<EtcdClient> newRoot) {
         root = newRoot;
     }

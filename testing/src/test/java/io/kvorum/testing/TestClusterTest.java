@@ -165,7 +165,7 @@ final class TestClusterTest {
         cluster.close();
         cluster.close();
         assertThat(home).doesNotExist();
-        assertThatThrownBy(() -> cluster.member(1).services()).hasMessageContaining("n1 does not run");
+        assertThatThrownBy(() -> cluster.member(1).services()).hasMessageContaining("n1 is not running");
     }
 
     @Test

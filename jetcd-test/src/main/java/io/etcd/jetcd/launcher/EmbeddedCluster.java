@@ -40,7 +40,7 @@ final class EmbeddedCluster implements EtcdCluster {
      */
     synchronized KvorumMember member(int number) {
         if (started == null) {
-            throw new IllegalStateException("the cluster " + name + " does not run: start() starts it");
+            throw new IllegalStateException("the cluster " + name + " is not running; call start() first");
         }
         return started.member(number);
     }
@@ -102,7 +102,7 @@ final class EmbeddedCluster implements EtcdCluster {
                 builder.setting("key-file", directory.resolve("key.pem").toString());
             }
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot copy the certificate of the tests", failure);
+            throw new UncheckedIOException("cannot copy the test certificate", failure);
         }
     }
 

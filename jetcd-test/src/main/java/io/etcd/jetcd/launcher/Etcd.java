@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.Network;
 
-/** Makes clusters. */
+/** Entry point for building test clusters. */
 public final class Etcd {
-    /** An image of etcd, for tests that start a container by themselves. */
+    /** An etcd image name, for tests that start their own container. */
     public static final String CONTAINER_IMAGE = "gcr.io/etcd-development/etcd:v3.5.21";
 
     public static final int ETCD_CLIENT_PORT = 2379;
@@ -22,7 +22,7 @@ public final class Etcd {
         return new Builder();
     }
 
-    /** Describes a cluster: of one member, without TLS, unless it is told otherwise. */
+    /** Configures a cluster. The default is one member without TLS. */
     public static class Builder {
         private final List<String> arguments = new ArrayList<>();
         private String name = UUID.randomUUID().toString();
@@ -35,55 +35,55 @@ public final class Etcd {
             return this;
         }
 
-        /** Stands before the members' names, which are {@code etcd0}, {@code etcd1}, … */
+        /** Sets a prefix for the member names {@code etcd0}, {@code etcd1}, … */
         public Builder withPrefix(@Nullable String text) {
             prefix = text == null ? "" : text;
             return this;
         }
 
-        /** Members of the cluster, 1 to 7. */
+        /** Sets the number of members, 1 to 7. */
         public Builder withNodes(int count) {
             nodes = count;
             return this;
         }
 
         /**
-         * Serves by TLS, with {@code ssl/cert/etcd0.pem} and {@code ssl/cert/etcd0-key.pem} of the class path; without them, with a
-         * certificate for {@code localhost} that clients have to trust blindly.
+         * Enables TLS, with {@code ssl/cert/etcd0.pem} and {@code ssl/cert/etcd0-key.pem} from the class path. If they are missing, a
+         * self-signed certificate for {@code localhost} is used, and clients must skip verification.
          */
         public Builder withSsl(boolean enabled) {
             ssl = enabled;
             return this;
         }
 
-        /** Has no effect: a member logs to {@code java.util.logging}, below {@code io.kvorum}. */
+        /** Has no effect: members log to {@code java.util.logging}, under {@code io.kvorum}. */
         public Builder withDebug(boolean debug) {
             return this;
         }
 
-        /** Flags of etcd for all members, as {@code --name=value}, or as {@code --name} and the value after it. */
+        /** Adds etcd flags for all members, as {@code --name=value} or as {@code --name} followed by the value. */
         public Builder withAdditionalArgs(Collection<String> additionalArgs) {
             arguments.clear();
             arguments.addAll(additionalArgs);
             return this;
         }
 
-        /** The same. */
+        /** Same as {@link #withAdditionalArgs(Collection)}. */
         public Builder withAdditionalArgs(String... additionalArgs) {
             return withAdditionalArgs(List.of(additionalArgs));
         }
 
-        /** Has no effect: there is no image. */
+        /** Has no effect: no container image is used. */
         public Builder withImage(String image) {
             return this;
         }
 
-        /** Has no effect: members in this JVM are in no network of containers. */
+        /** Has no effect: members run in this JVM, not in a container network. */
         public Builder withNetwork(@Nullable Network network) {
             return this;
         }
 
-        /** Has no effect: everything is in memory. */
+        /** Has no effect: all data is in memory. */
         public Builder withMountedDataDirectory(boolean mounted) {
             return this;
         }
@@ -93,7 +93,7 @@ public final class Etcd {
             return this;
         }
 
-        /** A cluster that does not run yet. */
+        /** Returns a cluster that has not been started yet. */
         public EtcdCluster build() {
             return embedded();
         }

@@ -5,42 +5,42 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A cluster for tests. It has the methods of all releases of jetcd since 0.5. Testcontainers' {@code Startable}, which it extends there, it
- * does not: so it needs no jar of theirs.
+ * A test cluster with the methods of all jetcd releases since 0.5. Unlike the original, it does not extend Testcontainers'
+ * {@code Startable}, so Testcontainers is not required.
  */
 public interface EtcdCluster extends AutoCloseable {
-    /** Starts all members; returns when they serve. Does nothing if they run. */
+    /** Starts all members and blocks until they are ready. Does nothing if they are running. */
     void start();
 
-    /** Stops all members. They keep what they have stored, and their endpoints, for the next {@link #start}. */
+    /** Stops all members. They keep their data and endpoints for the next {@link #start}. */
     void stop();
 
-    /** Ends all members and forgets what they have stored. */
+    /** Stops all members and discards their data. */
     @Override
     void close();
 
-    /** Stops all members that run, and starts all. */
+    /** Stops the running members, then starts all members. */
     void restart();
 
-    /** The same with a pause between both. */
+    /** Same as {@link #restart()}, with a delay between stopping and starting. */
     void restart(long delay, TimeUnit unit) throws InterruptedException;
 
     String clusterName();
 
-    /** Where clients connect, one for each member. */
+    /** Returns the client URL of each member. */
     List<URI> clientEndpoints();
 
-    /** Names of the members among themselves. No socket belongs to them. */
+    /** Returns the peer URL of each member. These only identify the members; nothing listens on them. */
     List<URI> peerEndpoints();
 
     List<EtcdContainer> containers();
 
-    /** {@link #clientEndpoints}, as releases before 0.6 call it. */
+    /** The name of {@link #clientEndpoints} in jetcd before 0.6. */
     default List<URI> getClientEndpoints() {
         return clientEndpoints();
     }
 
-    /** {@link #peerEndpoints}, as releases before 0.6 call it. */
+    /** The name of {@link #peerEndpoints} in jetcd before 0.6. */
     default List<URI> getPeerEndpoints() {
         return peerEndpoints();
     }

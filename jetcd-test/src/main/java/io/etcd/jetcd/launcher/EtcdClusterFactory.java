@@ -2,13 +2,13 @@ package io.etcd.jetcd.launcher;
 
 import java.util.List;
 
-/** Makes clusters, as releases of jetcd before 0.6 do. */
+/** Creates clusters with the API of jetcd before 0.6. */
 public class EtcdClusterFactory {
     public static EtcdCluster buildCluster(String clusterName, int nodes, boolean ssl) {
         return buildCluster(clusterName, nodes, ssl, new String[0]);
     }
 
-    /** The same; {@code restart} has no effect, as a member that was stopped can always be started again. */
+    /** Creates a cluster. {@code restart} has no effect, because a stopped member can always be restarted. */
     public static EtcdCluster buildCluster(String clusterName, int nodes, boolean ssl, boolean restart) {
         return buildCluster(clusterName, nodes, ssl);
     }
@@ -22,7 +22,7 @@ public class EtcdClusterFactory {
                 .build();
     }
 
-    /** The same; {@code image} has no effect, as there is none. */
+    /** Creates a cluster. {@code image} has no effect, because no container is used. */
     public static EtcdCluster buildCluster(
             String clusterName, int nodes, boolean ssl, String image, List<String> additionalArgs) {
         return buildCluster(clusterName, nodes, ssl, additionalArgs.toArray(String[]::new));

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.Network;
 
 /**
- * One member: of an {@link EtcdCluster}, or made by a test, which is then a cluster of its own. It keeps the name of what stood for it, and
- * those of its methods that tests call. Any thread.
+ * A member of an {@link EtcdCluster}, or a single-member cluster if a test creates it directly. It is not a container, but has the name of
+ * jetcd's class and the methods that tests commonly call. Thread-safe.
  */
 public class EtcdContainer implements AutoCloseable {
-    /** An image of etcd, for tests that start a container by themselves. */
+    /** An etcd image name, for tests that start their own container. */
     public static final String ETCD_DOCKER_IMAGE_NAME = Etcd.CONTAINER_IMAGE;
 
     private final String node;
@@ -20,27 +20,28 @@ public class EtcdContainer implements AutoCloseable {
     private final Etcd.Builder description = Etcd.builder(); // of a member alone
     private @Nullable EmbeddedCluster cluster; // that of a member alone is made when it is needed
 
-    /** A member alone that does not run yet. */
+    /** Creates a single member that has not been started yet. */
     public EtcdContainer() {
         this(ETCD_DOCKER_IMAGE_NAME, "etcd0", List.of());
     }
 
     /**
-     * The same.
+     * Creates a single member that has not been started yet.
      *
-     * @param image has no effect, as there is none
-     * @param nodes the names of all members of its cluster: none, or this one
+     * @param image has no effect
+     * @param nodes the names of all members of the cluster: empty, or only {@code node}
      */
     public EtcdContainer(String image, String node, Collection<String> nodes) {
         if (nodes.size() > 1) {
-            throw new IllegalArgumentException("a container alone cannot have other members: Etcd.builder().withNodes("
-                    + nodes.size() + ").build() starts all of them");
+            throw new IllegalArgumentException(
+                    "a single container cannot form a cluster with others; use Etcd.builder().withNodes(" + nodes.size()
+                            + ").build()");
         }
         this.node = node;
         this.number = 1;
     }
 
-    /** @param number in the cluster, from 1 on */
+    /** @param number the member's position in the cluster, starting at 1 */
     EtcdContainer(String node, EmbeddedCluster cluster, int number) {
         this.node = node;
         this.number = number;
@@ -54,69 +55,69 @@ public class EtcdContainer implements AutoCloseable {
         return cluster;
     }
 
-    /** As {@link Etcd.Builder#withSsl}. The name is jetcd's. */
+    /** Same as {@link Etcd.Builder#withSsl}. The spelling is jetcd's. */
     public EtcdContainer withSll(boolean ssl) {
         description.withSsl(ssl);
         return this;
     }
 
-    /** As {@link Etcd.Builder#withAdditionalArgs(Collection)}. */
+    /** Same as {@link Etcd.Builder#withAdditionalArgs(Collection)}. */
     public EtcdContainer withAdditionalArgs(Collection<String> additionalArgs) {
         description.withAdditionalArgs(additionalArgs);
         return this;
     }
 
-    /** Has no effect: members of other clusters never meet this one. */
+    /** Has no effect: members of different clusters cannot reach each other. */
     public EtcdContainer withClusterToken(String clusterToken) {
         return this;
     }
 
-    /** Has no effect, as {@link Etcd.Builder#withDebug}. */
+    /** Has no effect; see {@link Etcd.Builder#withDebug}. */
     public EtcdContainer withDebug(boolean debug) {
         return this;
     }
 
-    /** Has no effect: everything is in memory. */
+    /** Has no effect: all data is in memory. */
     public EtcdContainer withShouldMountDataDirectory(boolean mounted) {
         return this;
     }
 
-    /** Has no effect: it runs as the user of this JVM. */
+    /** Has no effect: the member runs as the user of this JVM. */
     public EtcdContainer withUser(String user) {
         return this;
     }
 
-    /** Has no effect: a member in this JVM is in no network of containers. */
+    /** Has no effect: the member runs in this JVM, not in a container network. */
     public EtcdContainer withNetwork(@Nullable Network network) {
         return this;
     }
 
-    /** Has no effect, as {@link #withNetwork}. */
+    /** Has no effect; see {@link #withNetwork}. */
     public EtcdContainer withNetworkAliases(String... aliases) {
         return this;
     }
 
-    /** Has no effect: {@link #getMappedPort} knows the ports of etcd. */
+    /** Has no effect: {@link #getMappedPort} always maps etcd's ports. */
     public EtcdContainer withExposedPorts(Integer... ports) {
         return this;
     }
 
-    /** {@code etcd0}, {@code etcd1}, … in a cluster, behind its prefix. */
+    /** Returns the member's name: in a cluster, the prefix followed by {@code etcd0}, {@code etcd1}, … */
     public String node() {
         return node;
     }
 
-    /** Starts it with what it has stored. */
+    /** Starts the member with its existing data. */
     public void start() {
         cluster().start(number);
     }
 
-    /** Stops it; it keeps what it has stored. */
+    /** Stops the member and keeps its data. */
     public void stop() {
         cluster().stop(number);
     }
 
-    /** Stops it for good. */
+    /** Stops the member permanently. */
     @Override
     public void close() {
         cluster().close(number);
@@ -126,7 +127,7 @@ public class EtcdContainer implements AutoCloseable {
         return cluster().isRunning(number);
     }
 
-    /** False: everything is in memory. */
+    /** Always returns false: all data is in memory. */
     public boolean hasDataDirectoryMounted() {
         return false;
     }
@@ -156,7 +157,7 @@ public class EtcdContainer implements AutoCloseable {
     }
 
     /**
-     * The real port behind one of etcd's.
+     * Returns the local port that corresponds to one of etcd's standard ports.
      *
      * @param port {@link Etcd#ETCD_CLIENT_PORT} or {@link Etcd#ETCD_PEER_PORT}
      */

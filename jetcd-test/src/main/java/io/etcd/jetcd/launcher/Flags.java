@@ -15,7 +15,8 @@ final class Flags {
         for (String argument : arguments) {
             if (!argument.startsWith("-")) {
                 if (open.isEmpty()) {
-                    throw new IllegalArgumentException("'" + argument + "' follows no flag: " + arguments);
+                    throw new IllegalArgumentException(
+                            "'" + argument + "' is neither a flag nor the value of one: " + arguments);
                 }
                 flags.put(open, argument);
                 open = "";

@@ -1,6 +1,6 @@
 /**
- * The classes of jetcd's launcher under their names, with members in this JVM instead of containers. What only a container has, such as an
- * image or a network, is accepted and has no effect.
+ * Drop-in replacements for the classes of jetcd-launcher that run members in this JVM instead of in containers. Container options, such as
+ * an image or a network, are accepted and ignored.
  */
 @NullMarked
 package io.etcd.jetcd.launcher;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testcontainers.containers.Network;
 
-/** A cluster that runs while the tests of a class do, or, in a field that is not static, while one of them does. */
+/** A JUnit extension that runs a cluster for all tests of a class (in a static field) or for each test (in an instance field). */
 public class EtcdClusterExtension
         implements EtcdCluster, BeforeAllCallback, BeforeEachCallback, AfterAllCallback, AfterEachCallback {
     private static final Map<String, EtcdCluster> RUNNING = new ConcurrentHashMap<>();
@@ -29,17 +29,17 @@ public class EtcdClusterExtension
         this.cluster = cluster;
     }
 
-    /** As releases before 0.6 have it. */
+    /** The constructor of jetcd before 0.6. */
     public EtcdClusterExtension(String clusterName, int nodes) {
         this(clusterName, nodes, false);
     }
 
-    /** As releases before 0.6 have it. */
+    /** The constructor of jetcd before 0.6. */
     public EtcdClusterExtension(String clusterName, int nodes, boolean ssl) {
         this(clusterName, nodes, ssl, new String[0]);
     }
 
-    /** As releases before 0.6 have it. */
+    /** The constructor of jetcd before 0.6. */
     public EtcdClusterExtension(String clusterName, int nodes, boolean ssl, String... additionalArgs) {
         this(Etcd.builder()
                 .withClusterName(clusterName)
@@ -53,7 +53,7 @@ public class EtcdClusterExtension
         return new Builder();
     }
 
-    /** The one of this name that an extension has started; null if there is none. */
+    /** Returns the cluster with this name that an extension has started, or null if there is none. */
     public static @Nullable EtcdCluster cluster(String clusterName) {
         return RUNNING.get(clusterName);
     }
@@ -147,7 +147,7 @@ public class EtcdClusterExtension
         }
     }
 
-    /** Describes a cluster; {@link Etcd.Builder} says what has an effect. */
+    /** Configures a cluster. See {@link Etcd.Builder} for the options that have an effect. */
     public static class Builder {
         private final Etcd.Builder cluster = Etcd.builder();
 

@@ -10,14 +10,18 @@ import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a client the members of a cluster that an extension has started. gRPC calls it from one thread at a time. */
+/** Resolves the name of a cluster that an extension has started to its members' addresses. gRPC calls it from one thread at a time. */
 public class EtcdClusterNameResolver extends NameResolver {
     public static final String SCHEME = "cluster";
 
     private final String cluster;
     private @Nullable Listener listener;
 
-    /** @param target {@code cluster://} and the cluster's name */
+    /**
+     * Creates a resolver.
+     *
+     * @param target {@code cluster://} followed by the cluster's name
+     */
     public EtcdClusterNameResolver(URI target) {
         cluster = target.getAuthority();
     }
@@ -27,7 +31,7 @@ public class EtcdClusterNameResolver extends NameResolver {
         return cluster;
     }
 
-    /** The older of two forms: all releases of gRPC know it. */
+    /** Implements the older of gRPC's two listener APIs, which all its releases support. */
     @Override
     @SuppressWarnings("deprecation")
     public void start(Listener newListener) {
@@ -46,7 +50,8 @@ public class EtcdClusterNameResolver extends NameResolver {
     private void resolve(Listener client) {
         EtcdCluster running = EtcdClusterExtension.cluster(cluster);
         if (running == null) {
-            client.onError(Status.UNAVAILABLE.withDescription("no extension runs a cluster " + cluster));
+            client.onError(Status.UNAVAILABLE.withDescription(
+                    "no EtcdClusterExtension is running a cluster named " + cluster));
             return;
         }
         List<EquivalentAddressGroup> members = running.containers().stream()

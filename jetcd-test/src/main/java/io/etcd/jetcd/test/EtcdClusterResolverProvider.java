@@ -6,8 +6,8 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets clients find a cluster by its name: {@code Client.builder().target("cluster://" + extension.clusterName())}. gRPC finds this class
- * by itself; tests without gRPC never load it.
+ * Lets clients connect to a cluster by name: {@code Client.builder().target("cluster://" + extension.clusterName())}. gRPC discovers this
+ * class as a service; tests without gRPC never load it.
  */
 public class EtcdClusterResolverProvider extends NameResolverProvider {
     private static final int PRIORITY = 5; // gRPC's usual one
@@ -27,7 +27,7 @@ public class EtcdClusterResolverProvider extends NameResolverProvider {
         return EtcdClusterNameResolver.SCHEME;
     }
 
-    /** Null for other schemes, so that gRPC goes on to ask. */
+    /** Returns null for other schemes, so that gRPC tries the next provider. */
     @Override
     public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args arguments) {
         return EtcdClusterNameResolver.SCHEME.equals(target.getScheme()) ? new EtcdClusterNameResolver(target) : null;

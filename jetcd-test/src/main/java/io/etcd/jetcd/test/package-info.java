@@ -1,4 +1,4 @@
-/** jetcd's extension for JUnit under its name, with members in this JVM instead of containers. */
+/** A drop-in replacement for jetcd's JUnit extension that runs members in this JVM instead of in containers. */
 @NullMarked
 package io.etcd.jetcd.test;
 

@@ -6,7 +6,7 @@ public final class Advice {
         {"user name is empty", "log in with --user=NAME"},
         {"invalid user ID or password", "check --user and the password"},
         {
-            "permission denied",
+            "etcdserver: permission denied",
             "none of this user's roles permits the request; a user with the root role can grant the permission"
         },
         {"request is too large", "the default limit is 1.5 MiB; the server's --max-request-bytes raises it"},

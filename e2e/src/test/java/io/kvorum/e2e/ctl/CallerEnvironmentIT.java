@@ -105,8 +105,7 @@ final class CallerEnvironmentIT {
     void t184_failuresOfAProgramAreReportedAsEtcdctlReportsThem() throws IOException {
         assertThat(run("""
                         touch plain; printf '#!/no/such/shell\\n' >broken; chmod +x broken
-                        ln -s "$(command -v kvorumctl)" etcdctl
-                        try() { ./etcdctl lock failures -- "$@"; echo $?; }
+                        try() { kvorumctl lock failures -- "$@"; echo $?; }
                         try sh -c 'exit 200'; try ./missing; try ./plain; try plain/x; try ''
                         PATH=$PWD:$PATH; try plain; try broken
                         """)).isEqualTo("""

@@ -3,7 +3,9 @@ package io.kvorum.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.StatusRuntimeException;
+import io.kvorum.api.etcdserverpb.ClusterGrpc;
 import io.kvorum.api.etcdserverpb.MemberAddRequest;
+import io.kvorum.api.etcdserverpb.MemberPromoteRequest;
 import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.StatusResponse;
@@ -14,6 +16,9 @@ import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * system property {@code kvorum.failures.seed}.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-final class FailuresIT {
+class FailuresIT {
     private static final Logger LOG = LoggerFactory.getLogger(FailuresIT.class);
     private static final String LONG_FORM = "kvorum.failures.long";
 
@@ -53,13 +58,25 @@ final class FailuresIT {
     private Load load;
     private Judgement judgement;
 
+    /** Flags that choose another consensus than the one of {@link ChosenParts}. */
+    List<String> consensusFlags() {
+        return List.of();
+    }
+
+    private String[] flags() {
+        List<String> flags = new ArrayList<>(consensusFlags());
+        flags.add("--heartbeat-interval=" + HEARTBEAT_MILLISECONDS);
+        flags.add("--election-timeout=" + ELECTION_TICKS * HEARTBEAT_MILLISECONDS);
+        return flags.toArray(String[]::new);
+    }
+
+    private boolean isRaft() {
+        return consensusFlags().isEmpty() && ChosenParts.isRaft();
+    }
+
     @BeforeAll
     void startThreeMembersAndLoad(@TempDir Path directory) {
-        cluster = TestCluster.start(
-                directory,
-                3,
-                "--heartbeat-interval=" + HEARTBEAT_MILLISECONDS,
-                "--election-timeout=" + ELECTION_TICKS * HEARTBEAT_MILLISECONDS);
+        cluster = TestCluster.start(directory, 3, flags());
         load = new Load(cluster, Long.getLong("kvorum.failures.seed", 1));
         judgement = new Judgement(cluster, load);
         load.awaitProgress("at the start");
@@ -68,8 +85,12 @@ final class FailuresIT {
     @AfterAll
     void everythingWasRightAndInTime() {
         try {
+            if (judgement == null) {
+                // The cluster never started, which was reported
+                return;
+            }
             judgement.passFinally();
-            if (!ChosenParts.isRaft()) {
+            if (!isRaft()) {
                 return;
             }
             for (int i = 0; i < MORE_LOSSES_MAX && !waits.mostInTime(); i++) {
@@ -194,6 +215,37 @@ final class FailuresIT {
                 .log("terms around the partition of a follower");
     }
 
+    /** After the kill, a majority exists only if the promoted member votes. It must then lead, too, without a restart. */
+    @Test
+    void aPromotedLearnerReplacesAMemberAndTakesOverFromAKilledLeader() {
+        ClusterMember replaced = cluster.follower();
+        long replacedId = replaced.awaitStatus().getHeader().getMemberId();
+        kill(replaced);
+        cluster.drop(replaced);
+        changeMembership(
+                "the removal of " + replaced.name(),
+                cluster.members(),
+                members -> members.memberRemove(
+                        MemberRemoveRequest.newBuilder().setID(replacedId).build()));
+        ClusterMember learner = cluster.prepare("learner", flags());
+        join(learner, true);
+        long learnerId = learner.awaitStatus().getHeader().getMemberId();
+        changeMembership(
+                "the promotion",
+                cluster.othersThan(learner),
+                members -> members.memberPromote(
+                        MemberPromoteRequest.newBuilder().setID(learnerId).build()));
+        long promotion = cluster.leader().awaitStatus().getRaftIndex();
+        cluster.awaitAll(
+                "every member applies the promotion",
+                statuses -> statuses.stream().allMatch(status -> status.getRaftAppliedIndex() >= promotion));
+        ClusterMember leader = cluster.leader();
+        kill(leader);
+        load.awaitProgress("with the promoted member, without its leader");
+        bringBack(leader);
+        cluster.lead(learner);
+    }
+
     @Test
     @EnabledIfSystemProperty(named = LONG_FORM, matches = "true", disabledReason = "part of -Pfailures")
     void rollingRestart() {
@@ -216,14 +268,14 @@ final class FailuresIT {
                 .cluster()
                 .memberRemove(MemberRemoveRequest.newBuilder().setID(id).build());
         cluster.drop(lost);
-        join(cluster.prepare(lost.name() + "-again"));
+        join(cluster.prepare(lost.name() + "-again", flags()), false);
     }
 
     @Test
     @EnabledIfSystemProperty(named = LONG_FORM, matches = "true", disabledReason = "part of -Pfailures")
     void s65_fromThreeMembersToFiveAndBack() {
-        join(cluster.prepare("n4"));
-        join(cluster.prepare("n5"));
+        join(cluster.prepare("n4", flags()), false);
+        join(cluster.prepare("n5", flags()), false);
         load.awaitProgress("with five members");
         for (int i = 0; i < 2; i++) {
             ClusterMember leader = cluster.leader();
@@ -252,38 +304,42 @@ final class FailuresIT {
         }
     }
 
-    private void join(ClusterMember newcomer) {
-        // Members must have been connected for a while before the strict check counts them as healthy.
-        Await.until(Duration.ofSeconds(60), () -> "the cluster takes " + newcomer.name(), () -> add(newcomer));
+    private void join(ClusterMember newcomer, boolean learner) {
+        changeMembership(
+                "the addition of " + newcomer.name(),
+                cluster.othersThan(newcomer),
+                members -> members.memberAdd(MemberAddRequest.newBuilder()
+                        .addPeerURLs(newcomer.peerUrl())
+                        .setIsLearner(learner)
+                        .build()));
         newcomer.launch(cluster.initialCluster(), "existing");
         newcomer.process().awaitServing();
         cluster.awaitAgreement();
     }
 
-    private boolean add(ClusterMember newcomer) {
-        try {
-            cluster.leaderAmong(cluster.othersThan(newcomer))
-                    .client()
-                    .cluster()
-                    .memberAdd(MemberAddRequest.newBuilder()
-                            .addPeerURLs(newcomer.peerUrl())
-                            .build());
-            return true;
-        } catch (StatusRuntimeException unhealthy) {
-            LOG.atDebug().addKeyValue("answer", unhealthy.getMessage()).log("not added yet");
-            return false;
-        }
+    /** The leader refuses a change until the members have been connected for a while, and a promotion until the learner has caught up. */
+    private void changeMembership(
+            String what, List<ClusterMember> voters, Consumer<ClusterGrpc.ClusterBlockingStub> change) {
+        Await.until(Duration.ofSeconds(60), () -> "the cluster accepts " + what + "\n" + cluster.logs(), () -> {
+            try {
+                change.accept(cluster.leaderAmong(voters).client().cluster());
+                return true;
+            } catch (StatusRuntimeException refused) {
+                LOG.atDebug().addKeyValue("response", refused.getMessage()).log("{} is not accepted yet", what);
+                return false;
+            }
+        });
     }
 
     private void noteLoss(ClusterMember leader) {
-        if (ChosenParts.isRaft()) {
+        if (isRaft()) {
             waits.noteLoss(cluster.leaderAmong(cluster.othersThan(leader)));
         }
     }
 
     /** For people: members that are just started are busy with that, so this is not judged. */
     private void tellWait() {
-        if (ChosenParts.isRaft()) {
+        if (isRaft()) {
             LOG.info(
                     "a majority was back for {} ticks without a leader",
                     LeaderWaits.sinceMajority(cluster.members(), 2));
@@ -316,7 +372,7 @@ final class FailuresIT {
      */
     private void awaitTicksOf(ClusterMember member, int count) {
         try (Metronome metronome = new Metronome(HEARTBEAT_MILLISECONDS)) {
-            if (!ChosenParts.isRaft()) {
+            if (!isRaft()) {
                 Await.until(() -> count + " beats", () -> metronome.beats() >= count);
                 return;
             }

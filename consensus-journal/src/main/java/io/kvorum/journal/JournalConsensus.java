@@ -278,7 +278,7 @@ final class JournalConsensus implements Consensus {
         }
         return components
                 .flatMap(started -> started.leadership().unreachableLeader())
-                .map(leader -> List.of("leader " + leader + " does not result on its peer URLs"))
+                .map(leader -> List.of("leader " + leader + " does not answer on its peer URLs"))
                 .orElse(List.of());
     }
 

@@ -50,7 +50,10 @@ final class JournalServersIT {
             cluster.members().forEach(TestMember::isolate);
             Await.until(
                     Duration.ofSeconds(90),
-                    () -> "a follower that is cut off fails its readiness check",
+                    () -> "a follower that is cut off fails its readiness check:\n"
+                            + cluster.members().stream()
+                                    .map(member -> member.status() + "\n" + member.log())
+                                    .toList(),
                     () -> cluster.members().stream().anyMatch(member -> isCutOff(member) && readiness(member) == 503));
             cluster.heal();
             cluster.awaitAgreement();

@@ -37,7 +37,7 @@ validation:
 
 nav:
   - Start: [index.md, tour.md, console.md, packages.md, commands.md]
-  - Java: [client.md, testing.md, spring-boot.md, embedding.md]
+  - Java: [client.md, recipes.md, testing.md, spring-boot.md, embedding.md]
   - Go, Python: [languages.md, http.md]
   - Run it:
       - operations.md

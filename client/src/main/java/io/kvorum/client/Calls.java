@@ -325,6 +325,10 @@ final class Calls implements AutoCloseable {
         return members.pause(nanos);
     }
 
+    boolean isClosed() {
+        return members.isClosed();
+    }
+
     @Override
     public void close() {
         members.close();

@@ -9,6 +9,7 @@ import io.kvorum.api.v3electionpb.ProclaimResponse;
 import io.kvorum.api.v3electionpb.ResignRequest;
 import io.kvorum.api.v3electionpb.ResignResponse;
 import io.kvorum.client.error.EtcdException;
+import java.util.concurrent.CompletableFuture;
 
 /** etcd's Election service: leader election among clients. A failed call throws {@link EtcdException}. Thread-safe. */
 public final class ElectionCalls {
@@ -18,9 +19,17 @@ public final class ElectionCalls {
         this.calls = calls;
     }
 
-    /** Waits until the caller is elected. There is no timeout unless {@link EtcdClient#within} sets one. */
+    /**
+     * Waits until the caller is elected. There is no timeout unless {@link EtcdClient#within} sets one. As with etcd, the call also
+     * succeeds if the caller's lease has expired while it waited; {@link io.kvorum.client.recipe.LeaderElection} checks for that.
+     */
     public CampaignResponse campaign(CampaignRequest request) {
         return calls.await("v3electionpb.Election/Campaign", request, CampaignResponse.parser());
+    }
+
+    /** Runs {@link #campaign} on a thread of its own. Cancelling the future cancels the call. */
+    public CompletableFuture<CampaignResponse> campaignAsync(CampaignRequest request) {
+        return AsyncCall.start(calls, () -> campaign(request));
     }
 
     /** Updates the leader's value without a new election. */

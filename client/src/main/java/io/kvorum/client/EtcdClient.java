@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -94,6 +96,22 @@ public final class EtcdClient implements AutoCloseable {
      */
     public void connect() {
         calls.connect();
+    }
+
+    /**
+     * Runs a blocking task on a thread of its own. Cancelling the future, or completing it with {@code orTimeout}, interrupts the task; if
+     * the task still returns something {@link AutoCloseable}, that is closed. Closing the client makes the task's calls fail.
+     */
+    public <T> CompletableFuture<T> async(Callable<? extends T> task) {
+        return AsyncCall.start(calls, task);
+    }
+
+    /**
+     * Returns whether a call that failed this way may succeed later: an outage, a timeout or overload, while this client is open. Whether it
+     * is safe to repeat a write is a separate question, which {@link EtcdException#retry()} answers.
+     */
+    public boolean isTransient(EtcdException failure) {
+        return !calls.isClosed() && Calls.isTransient(failure);
     }
 
     /** Returns the calls for keys and values. */

@@ -3,7 +3,9 @@ package io.kvorum.client;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /** A lease that the client renews after each third of its TTL, until it is closed or lost. Thread-safe. */
@@ -12,6 +14,7 @@ public final class KeptLease implements AutoCloseable {
     private final long id;
     private final Consumer<? super LeaseKeepAliveResponse> renewals;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final Queue<CompletableFuture<Void>> observers = new ConcurrentLinkedQueue<>();
 
     /** When the next renewal is due, and when the lease ends without one; {@link System#nanoTime}. */
     private volatile long due;
@@ -28,6 +31,7 @@ public final class KeptLease implements AutoCloseable {
         this.keeper = keeper;
         this.id = id;
         renewed(granted, seconds);
+        lost.whenComplete((expired, failure) -> notifyObservers());
     }
 
     /** Returns the lease id, for the {@code lease} field of a put. */
@@ -49,7 +53,27 @@ public final class KeptLease implements AutoCloseable {
      * that renews all leases and must not block.
      */
     public CompletableFuture<Void> lost() {
-        return lost.copy();
+        CompletableFuture<Void> copy = new CompletableFuture<>();
+        // Unlike with copy(), cancelling the result releases it, which matters for a lease that outlives many
+        // observers.
+        observers.add(copy);
+        copy.whenComplete((done, failure) -> observers.removeIf(CompletableFuture::isDone));
+        if (lost.isDone()) {
+            notifyObservers();
+        }
+        return copy;
+    }
+
+    private void notifyObservers() {
+        for (CompletableFuture<Void> observer : observers) {
+            lost.copy().whenComplete((expired, failure) -> {
+                if (failure == null) {
+                    observer.complete(null);
+                } else {
+                    observer.completeExceptionally(failure);
+                }
+            });
+        }
     }
 
     /** Stops renewing and revokes the lease, which deletes its keys. */

@@ -123,8 +123,7 @@ final class LeaseKeeper {
     }
 
     private void renew(List<KeptLease> due) {
-        long shortest = due.stream().mapToLong(KeptLease::left).min().orElse(0);
-        Deadline deadline = Deadline.in(Duration.ofNanos(Math.max(PAUSE, shortest / 2)));
+        Deadline deadline = Deadline.in(Duration.ofNanos(Math.max(PAUSE, shortestTimeLeft() / 2)));
         long asked = System.nanoTime();
         OpenStream open = calls.open("etcdserverpb.Lease/LeaseKeepAlive", true, deadline, deadline);
         try (Http2Stream stream = open.stream()) {
@@ -136,6 +135,16 @@ final class LeaseKeeper {
             }
             calls.avoid(open, failure);
             throw failure;
+        }
+    }
+
+    /** Of all leases, because waiting for the renewal of a long lease must not let a short one expire. */
+    private long shortestTimeLeft() {
+        lock.lock();
+        try {
+            return leases.stream().mapToLong(KeptLease::left).min().orElse(0);
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -5,6 +5,7 @@ import io.kvorum.api.v3lockpb.LockResponse;
 import io.kvorum.api.v3lockpb.UnlockRequest;
 import io.kvorum.api.v3lockpb.UnlockResponse;
 import io.kvorum.client.error.EtcdException;
+import java.util.concurrent.CompletableFuture;
 
 /** etcd's Lock service: distributed locks held by a lease. A failed call throws {@link EtcdException}. Thread-safe. */
 public final class LockCalls {
@@ -14,9 +15,17 @@ public final class LockCalls {
         this.calls = calls;
     }
 
-    /** Waits until the lock is acquired. There is no timeout unless {@link EtcdClient#within} sets one. */
+    /**
+     * Waits until the lock is acquired. There is no timeout unless {@link EtcdClient#within} sets one. The call fails if its member does;
+     * {@link io.kvorum.client.recipe.DistributedLock} keeps waiting.
+     */
     public LockResponse lock(LockRequest request) {
         return calls.await("v3lockpb.Lock/Lock", request, LockResponse.parser());
+    }
+
+    /** Runs {@link #lock} on a thread of its own. Cancelling the future cancels the call. */
+    public CompletableFuture<LockResponse> lockAsync(LockRequest request) {
+        return AsyncCall.start(calls, () -> lock(request));
     }
 
     /** Releases a lock. */

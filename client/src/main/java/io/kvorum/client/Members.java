@@ -19,7 +19,7 @@ final class Members implements AutoCloseable {
     private final AtomicInteger next = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
-    private boolean closed;
+    private volatile boolean closed;
 
     /** Threads beside those of connections, as long as they live. */
     private final List<Thread> threads = new ArrayList<>();
@@ -141,6 +141,10 @@ final class Members implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     /** Ends all calls. Returns when no thread of the client is left, or after a second for each one that a program holds up. */

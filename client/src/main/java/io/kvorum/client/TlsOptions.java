@@ -1,5 +1,6 @@
 package io.kvorum.client;
 
+import io.kvorum.client.http2.PemFiles;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

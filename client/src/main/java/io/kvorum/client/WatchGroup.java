@@ -10,6 +10,7 @@ import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,8 @@ public final class WatchGroup implements AutoCloseable {
 
     /** Whether a member has responded yet. Until then, failures are limited like those of any call. */
     private boolean established;
+
+    private final AtomicInteger reconnects = new AtomicInteger();
 
     private int initialFailures;
     private int initialLogins;
@@ -149,6 +152,7 @@ public final class WatchGroup implements AutoCloseable {
             failed.stream().close();
             current = null;
             watches.disconnected();
+            reconnects.incrementAndGet();
         }
         if (established) {
             backOff();
@@ -163,6 +167,10 @@ public final class WatchGroup implements AutoCloseable {
                 throw failure;
             }
         }
+    }
+
+    int reconnects() {
+        return reconnects.get();
     }
 
     private void backOff() {

@@ -83,6 +83,14 @@ public final class Watcher implements AutoCloseable {
         group.requestProgress();
     }
 
+    /**
+     * Returns how often the watch has lost its stream. Resuming loses no event, unless the cluster was restored from a backup meanwhile; a
+     * program that must notice a restore reads its keys again when this number grows.
+     */
+    public int reconnects() {
+        return group.reconnects();
+    }
+
     /** Hands what comes to a program, on a thread of its own. */
     void deliver(Consumer<? super WatchResponse> changes, Consumer<? super Throwable> end) {
         calls.start("etcd-client watch", () -> {

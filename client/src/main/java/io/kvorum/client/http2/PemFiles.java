@@ -1,4 +1,4 @@
-package io.kvorum.client;
+package io.kvorum.client.http2;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +25,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Certificates and keys as OpenSSL and cfssl write them. With Java's own means: a library for them costs more than the handshake. */
-final class PemFiles {
+public final class PemFiles {
     private static final String BEGIN = "-----BEGIN ";
 
     private static final byte[] VERSION = {2, 1, 0};
@@ -34,7 +34,7 @@ final class PemFiles {
 
     private PemFiles() {}
 
-    static TrustManager trustManager(Path authorities) {
+    public static TrustManager trustManager(Path authorities) {
         try {
             KeyStore store = emptyStore();
             for (Certificate certificate : certificates(authorities)) {
@@ -48,7 +48,7 @@ final class PemFiles {
         }
     }
 
-    static KeyManager keyManager(Path certificate, Path key) {
+    public static KeyManager keyManager(Path certificate, Path key) {
         List<Certificate> chain;
         try {
             chain = certificates(certificate);

@@ -1,0 +1,16 @@
+package io.kvorum.client.keys;
+
+import java.util.Optional;
+
+/**
+ * A put or a deletion of one key.
+ *
+ * @param entry the new version, or empty if the key was deleted
+ * @param revision the revision of the change
+ */
+public record Change<K, V>(K key, Optional<Entry<K, V>> entry, long revision) {
+    /** The new value, or empty if the key was deleted. */
+    public Optional<V> value() {
+        return entry.map(Entry::value);
+    }
+}

@@ -1,0 +1,259 @@
+package io.kvorum.client.keys;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.Compare;
+import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
+import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.RangeResponse;
+import io.kvorum.api.etcdserverpb.WatchCreateRequest;
+import io.kvorum.api.mvccpb.Event;
+import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.client.EtcdClient;
+import io.kvorum.client.RangePages;
+import io.kvorum.client.Watcher;
+import io.kvorum.client.error.CompactedException;
+import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.error.FencedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Everyday key-value operations, without protobuf messages. Get one from {@link #strings} or {@link #bytes}. Reads
+ * are linearizable. Methods block and throw {@link EtcdException}; {@link EtcdClient#async} runs them in the background. Immutable and
+ * thread-safe.
+ *
+ * @param <K> the type of keys and prefixes
+ * @param <V> the type of values
+ */
+public final class Keys<K, V> {
+    private static final int PAGE_SIZE = 1_000;
+
+    private final EtcdClient client;
+    private final Codec<K> keys;
+    private final Codec<V> values;
+    private final long lease;
+    private final List<Compare> fences;
+
+    private Keys(EtcdClient client, Codec<K> keys, Codec<V> values, long lease, List<Compare> fences) {
+        this.client = client;
+        this.keys = keys;
+        this.values = values;
+        this.lease = lease;
+        this.fences = fences;
+    }
+
+    /** Returns the operations for keys and values that are UTF-8 text. Makes no request. */
+    public static Keys<String, String> strings(EtcdClient client) {
+        return new Keys<>(client, Codec.STRING, Codec.STRING, 0, List.of());
+    }
+
+    /** Returns the operations for binary keys and values. Makes no request. */
+    public static Keys<byte[], byte[]> bytes(EtcdClient client) {
+        return new Keys<>(client, Codec.BYTES, Codec.BYTES, 0, List.of());
+    }
+
+    /** Returns a view with another type of values. */
+    public <W> Keys<K, W> withValues(Codec<W> codec) {
+        return new Keys<>(client, keys, codec, lease, fences);
+    }
+
+    /** Returns a view whose puts attach their keys to this lease; 0 for none. */
+    public Keys<K, V> withLease(long leaseId) {
+        return new Keys<>(client, keys, values, leaseId, fences);
+    }
+
+    /**
+     * Returns a view whose writes and transactions are applied only while the fence holds, in addition to any fences of this view.
+     * Otherwise they throw {@link FencedException}. Plain reads and watches are not guarded.
+     */
+    public Keys<K, V> guardedBy(Fence fence) {
+        return new Keys<>(
+                client,
+                keys,
+                values,
+                lease,
+                Stream.concat(fences.stream(), Stream.of(fence.condition())).toList());
+    }
+
+    /** Returns the value of a key. */
+    public Optional<V> get(K key) {
+        return entry(key).map(Entry::value);
+    }
+
+    /** Returns the value and metadata of a key. */
+    public Optional<Entry<K, V>> entry(K key) {
+        return client.kv().range(getRequest(key)).getKvsList().stream()
+                .findFirst()
+                .map(this::decode);
+    }
+
+    /** Returns all keys with a prefix. They are read in pages at one revision; {@link #scan} avoids holding them all in memory. */
+    public Listing<K, V> getPrefix(K prefix) {
+        RangePages pages = client.pages(prefix(prefix).range().build(), PAGE_SIZE);
+        RangeResponse first = pages.next();
+        List<Entry<K, V>> all = new ArrayList<>();
+        new PagedEntries<>(this, first, pages).forEachRemaining(all::add);
+        return new Listing<>(all, first.getHeader().getRevision());
+    }
+
+    /**
+     * Iterates over the keys with a prefix in key order, fetching one page at a time. Each iteration sees a single revision, and throws
+     * {@link EtcdException} if that revision is compacted before the last page is read.
+     *
+     * @param pageSize keys per request, at least 1
+     */
+    public Iterable<Entry<K, V>> scan(K prefix, int pageSize) {
+        RangeRequest request = prefix(prefix).range().build();
+        return () -> {
+            RangePages pages = client.pages(request, pageSize);
+            return new PagedEntries<>(this, pages.next(), pages);
+        };
+    }
+
+    /** Sets the value of a key, and returns the revision of the write. */
+    public long put(K key, V value) {
+        return fences.isEmpty()
+                ? client.kv().put(putRequest(key, value)).getHeader().getRevision()
+                : transaction().put(key, value).commit().revision();
+    }
+
+    /** Creates a key. Returns false, and changes nothing, if it exists. */
+    public boolean putIfAbsent(K key, V value) {
+        return transaction().ifAbsent(key).put(key, value).commit().succeeded();
+    }
+
+    /** Replaces a value. Returns false, and changes nothing, if the key does not exist or has another value. */
+    public boolean compareAndSet(K key, V expected, V value) {
+        return transaction().ifValue(key, expected).put(key, value).commit().succeeded();
+    }
+
+    /** Deletes a key, and returns whether it existed. */
+    public boolean delete(K key) {
+        return delete(deleteRequest(key)) > 0;
+    }
+
+    /**
+     * Deletes all keys with a prefix, and returns their number.
+     *
+     * @throws IllegalArgumentException if the prefix is empty, which would delete the whole store
+     */
+    public long deletePrefix(K prefix) {
+        return delete(deletePrefixRequest(prefix));
+    }
+
+    private long delete(DeleteRangeRequest request) {
+        return fences.isEmpty()
+                ? client.kv().deleteRange(request).getDeleted()
+                : transaction().delete(request).commit().deleted();
+    }
+
+    /** Starts building a transaction. */
+    public Transaction<K, V> transaction() {
+        return new Transaction<>(this);
+    }
+
+    /** Watches one key from now on; otherwise like {@link #watchPrefix(Object, long, Consumer, Consumer)}. */
+    public Watcher watch(K key, Consumer<? super Change<K, V>> listener, Consumer<? super Throwable> onError) {
+        return watch(WatchCreateRequest.newBuilder().setKey(encodeKey(key)), listener, onError);
+    }
+
+    /** Watches a prefix from now on; otherwise like {@link #watchPrefix(Object, long, Consumer, Consumer)}. */
+    public Watcher watchPrefix(K prefix, Consumer<? super Change<K, V>> listener, Consumer<? super Throwable> onError) {
+        return watchPrefix(prefix, 0, listener, onError);
+    }
+
+    /**
+     * Watches the keys with a prefix until the result is closed. The watch survives member failures without losing or repeating a change.
+     *
+     * @param startRevision the first revision to report, or 0 for the next one
+     * @param listener receives each change in order, on the watch's own thread
+     * @param onError called once if the watch ends by itself, for example with {@link CompactedException} or with an exception of the
+     *     listener
+     */
+    public Watcher watchPrefix(
+            K prefix,
+            long startRevision,
+            Consumer<? super Change<K, V>> listener,
+            Consumer<? super Throwable> onError) {
+        return watch(prefix(prefix).watch().setStartRevision(startRevision), listener, onError);
+    }
+
+    private Watcher watch(
+            WatchCreateRequest.Builder request,
+            Consumer<? super Change<K, V>> listener,
+            Consumer<? super Throwable> onError) {
+        // Progress notifications keep the resume position of an idle watch ahead of compaction.
+        return client.watch(
+                request.setProgressNotify(true).build(),
+                response -> response.getEventsList().forEach(event -> listener.accept(decode(event))),
+                onError);
+    }
+
+    /** The client that this view uses. */
+    public EtcdClient client() {
+        return client;
+    }
+
+    /** Returns the stored form of a key, for protobuf requests. */
+    public ByteString encodeKey(K key) {
+        return ByteString.copyFrom(keys.encode(key));
+    }
+
+    /** Converts a key-value pair from a protobuf response. */
+    public Entry<K, V> decode(KeyValue stored) {
+        return new Entry<>(stored, keys, values);
+    }
+
+    /** Converts an event from a protobuf response. */
+    public Change<K, V> decode(Event event) {
+        Entry<K, V> entry = decode(event.getKv());
+        return new Change<>(
+                entry.key(),
+                event.getType() == Event.EventType.DELETE ? Optional.empty() : Optional.of(entry),
+                entry.modRevision());
+    }
+
+    ByteString encodeValue(V value) {
+        return ByteString.copyFrom(values.encode(value));
+    }
+
+    List<Compare> fences() {
+        return fences;
+    }
+
+    KeyPrefix prefix(K prefix) {
+        return new KeyPrefix(encodeKey(prefix));
+    }
+
+    RangeRequest getRequest(K key) {
+        return RangeRequest.newBuilder().setKey(encodeKey(key)).build();
+    }
+
+    PutRequest putRequest(K key, V value) {
+        return PutRequest.newBuilder()
+                .setKey(encodeKey(key))
+                .setValue(encodeValue(value))
+                .setLease(lease)
+                .build();
+    }
+
+    DeleteRangeRequest deleteRequest(K key) {
+        return DeleteRangeRequest.newBuilder().setKey(encodeKey(key)).build();
+    }
+
+    DeleteRangeRequest deletePrefixRequest(K prefix) {
+        KeyPrefix range = prefix(prefix);
+        if (range.prefix().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "an empty prefix would delete all keys; use kv().deleteRange if that is intended");
+        }
+        return DeleteRangeRequest.newBuilder()
+                .setKey(range.start())
+                .setRangeEnd(range.end())
+                .build();
+    }
+}

@@ -1,0 +1,78 @@
+package io.kvorum.client.recipe;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.client.EtcdClient;
+import io.kvorum.client.KeptLease;
+import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.error.LeaseLostException;
+import io.kvorum.client.keys.Codec;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A fair, exclusive lock, compatible with Go's {@code concurrency.Mutex} and {@code etcdctl lock}. Immutable and thread-safe.
+ *
+ * <p>Each acquisition has its own lease and its own place in the queue, so threads of one JVM exclude each other exactly as processes do,
+ * whether or not they share this object. The lock is not reentrant: a second acquisition by the holder waits for the first to be closed.
+ */
+public final class DistributedLock {
+    private final WaitQueue queue;
+
+    private DistributedLock(WaitQueue queue) {
+        this.queue = queue;
+    }
+
+    /** Returns the lock with this name, with a TTL of 10 seconds. It uses all keys under {@code name + "/"}. Makes no request. */
+    public static DistributedLock of(EtcdClient client, String name) {
+        return of(client, Codec.STRING.encode(name));
+    }
+
+    /** Like {@link #of(EtcdClient, String)}, for a binary name. */
+    public static DistributedLock of(EtcdClient client, byte[] name) {
+        return new DistributedLock(WaitQueue.exclusive(client, ByteString.copyFrom(name)));
+    }
+
+    /** Returns this lock with another TTL, in whole seconds: how long the lock outlives a holder that crashes or is cut off. */
+    public DistributedLock withTtl(Duration ttl) {
+        return new DistributedLock(queue.withTtl(ttl));
+    }
+
+    /**
+     * Waits for the lock, through outages of any length. If the lease expires meanwhile, the caller joins the queue again at its end.
+     *
+     * @throws InterruptedException if the thread is interrupted; the caller has left the queue
+     * @throws EtcdException if the cluster rejects a request, for example for a missing permission, or if the client is closed
+     */
+    public Ownership lock() throws InterruptedException {
+        return queue.acquire(ByteString.EMPTY);
+    }
+
+    /**
+     * Like {@link #lock()}, but gives up and leaves the queue after a timeout. A request that is in progress is not cut short, so this can
+     * take longer than the timeout if members do not respond.
+     *
+     * @param timeout zero to succeed only if the lock is free
+     * @return empty if the lock did not become free in time
+     * @throws EtcdException also if the cluster is still unavailable at the timeout
+     */
+    public Optional<Ownership> tryLock(Duration timeout) throws InterruptedException {
+        return queue.tryAcquire(ByteString.EMPTY, Retries.after(timeout));
+    }
+
+    /** Runs {@link #lock()} on its own thread. Cancelling the future, or completing it with {@code orTimeout}, leaves the queue. */
+    public CompletableFuture<Ownership> lockAsync() {
+        return queue.client().async(() -> lock());
+    }
+
+    /**
+     * Like {@link #lock()}, but with the caller's lease, which closing the ownership does not revoke. A lease can have only one place in the
+     * queue of each lock.
+     *
+     * @throws LeaseLostException if the lease is lost before the lock is acquired
+     * @throws IllegalStateException if the lease already holds this lock or waits for it
+     */
+    public Ownership lock(KeptLease lease) throws InterruptedException {
+        return queue.acquire(ByteString.EMPTY, lease);
+    }
+}

@@ -1,0 +1,121 @@
+package io.kvorum.client.recipe;
+
+import io.kvorum.client.EtcdClient;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+
+/** The background thread of a recipe. It is stopped by an interrupt, which never reaches the application's callbacks. Thread-safe. */
+final class Worker implements Subscription {
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final CountDownLatch finished = new CountDownLatch(1);
+
+    // Guarded by this
+    private @Nullable Thread thread;
+    private boolean stopping;
+    private boolean inCallback;
+
+    interface Task {
+        void run() throws InterruptedException;
+    }
+
+    /** Runs the task until it returns, fails or is stopped. Call once. */
+    void start(EtcdClient client, Task task) {
+        client.async(() -> {
+                    run(task);
+                    return true;
+                })
+                .whenComplete((done, failure) -> {
+                    // In this order, so that a dependent stage may call close.
+                    finished.countDown();
+                    if (failure == null) {
+                        stopped.complete(null);
+                    } else {
+                        stopped.completeExceptionally(failure);
+                    }
+                });
+    }
+
+    private void run(Task task) {
+        synchronized (this) {
+            thread = Thread.currentThread();
+            interruptIfStopping();
+        }
+        try {
+            task.run();
+        } catch (InterruptedException stop) {
+            // The normal way to end.
+        } finally {
+            synchronized (this) {
+                thread = null;
+            }
+        }
+    }
+
+    /** Runs application code on this worker's thread. An exception goes to the uncaught exception handler, and makes the result false. */
+    boolean callBack(Runnable callback) {
+        synchronized (this) {
+            inCallback = true;
+            Thread.interrupted();
+        }
+        try {
+            callback.run();
+            return true;
+        } catch (RuntimeException failure) {
+            Thread self = Thread.currentThread();
+            self.getUncaughtExceptionHandler().uncaughtException(self, failure);
+            return false;
+        } finally {
+            synchronized (this) {
+                inCallback = false;
+                Thread.interrupted();
+                interruptIfStopping();
+            }
+        }
+    }
+
+    /** Asks the task to end, and returns at once. */
+    synchronized void stop() {
+        if (!stopping) {
+            stopping = true;
+            interruptIfStopping();
+        }
+    }
+
+    private void interruptIfStopping() {
+        if (stopping && !inCallback && thread != null) {
+            thread.interrupt();
+        }
+    }
+
+    private synchronized boolean isCurrentThread() {
+        return Thread.currentThread().equals(thread);
+    }
+
+    @Override
+    public CompletableFuture<Void> stopped() {
+        return stopped.copy();
+    }
+
+    @Override
+    public void close() {
+        stop();
+        awaitEnd();
+    }
+
+    /** Waits until the task has ended, unless the task itself calls this. Keeps an earlier interrupt; a new one ends the wait. */
+    void awaitEnd() {
+        if (isCurrentThread()) {
+            return;
+        }
+        boolean interrupted = Thread.interrupted();
+        try {
+            finished.await();
+        } catch (InterruptedException again) {
+            interrupted = true;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

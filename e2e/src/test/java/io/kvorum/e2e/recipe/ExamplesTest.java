@@ -1,0 +1,66 @@
+package io.kvorum.e2e.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.client.EtcdClient;
+import io.kvorum.client.keys.Keys;
+import io.kvorum.docs.examples.CacheExample;
+import io.kvorum.docs.examples.CounterExample;
+import io.kvorum.docs.examples.ElectionExample;
+import io.kvorum.docs.examples.EverydayExample;
+import io.kvorum.docs.examples.LockExample;
+import io.kvorum.docs.examples.RegistryExample;
+import io.kvorum.docs.examples.SemaphoreExample;
+import io.kvorum.testing.TestCluster;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+/** Runs the examples of {@code docs/recipes.md} and {@code docs/client.md}. */
+final class ExamplesTest {
+    @Test
+    void theExamplesDoWhatThePagesSay() throws InterruptedException {
+        PrintStream console = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        List<String> calls = new CopyOnWriteArrayList<>();
+        try (TestCluster cluster = TestCluster.of(1).start()) {
+            EtcdClient client = cluster.client();
+            client.put("config/colour", "blue");
+            System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+            EverydayExample.run(client);
+            LockExample.run(client);
+            CountDownLatch shutdown = new CountDownLatch(1);
+            ElectionExample.run(
+                    client,
+                    () -> {
+                        calls.add("start");
+                        shutdown.countDown();
+                    },
+                    () -> calls.add("stop"),
+                    shutdown);
+            CacheExample.run(client);
+            RegistryExample.run(client);
+            SemaphoreExample.run(client);
+            CounterExample.run(client);
+
+            assertThat(Keys.strings(client).getPrefix(""))
+                    .extracting(entry -> entry.key() + "=" + entry.value())
+                    .containsExactly(
+                            "config/colour=blue", "counters/orders=1", "report/state=done", "shipments/17=due");
+        } finally {
+            System.setOut(console);
+        }
+        assertThat(calls).containsExactly("start", "stop");
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains(
+                        "orders/17 is paid",
+                        "blue, stale: false",
+                        "{host-1=10.0.0.1:8080}",
+                        "exporting as limits/export/",
+                        "order 1");
+    }
+}

@@ -11,13 +11,16 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
+import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.Event.EventType;
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.client.Watcher;
+import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.keys.KeyPrefix;
 import io.kvorum.ctl.cli.CommandLine;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.server.Server;
-import io.kvorum.ctl.session.KeyChanges;
 import io.kvorum.ctl.session.Pause;
 import io.kvorum.ctl.session.Progress;
 import io.kvorum.ctl.text.Ranges;
@@ -59,10 +62,25 @@ final class Mirror {
         reporting.start();
         try {
             long copied = revision > 0 ? revision : copy();
-            ByteString first = prefix.isEmpty() ? Ranges.NO_END : prefix;
-            KeyChanges.inAnswers(from, first, Ranges.prefixEnd(prefix), copied + 1, this::follow);
+            followFrom(copied + 1);
         } finally {
             reporting.interrupt();
+        }
+    }
+
+    /** Waits through outages of any length, and ends only with an exception, also for compaction. */
+    private void followFrom(long startRevision) {
+        WatchCreateRequest request = new KeyPrefix(prefix)
+                .watch()
+                .setStartRevision(startRevision)
+                .setProgressNotify(true) // keeps the resume position of idle keys ahead of compaction
+                .build();
+        try (Watcher watcher = from.persistent().client().watch(request)) {
+            while (true) {
+                follow(watcher.next().getEventsList());
+            }
+        } catch (EtcdException failure) {
+            throw from.failure(failure);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.kvorum.ctl.lease;
 
-import com.google.protobuf.ByteString;
-import io.kvorum.api.etcdserverpb.RangeResponse;
-import io.kvorum.api.etcdserverpb.ResponseHeader;
+import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.recipe.DistributedLock;
+import io.kvorum.client.recipe.Ownership;
 import io.kvorum.ctl.cli.Action;
 import io.kvorum.ctl.cli.Command;
 import io.kvorum.ctl.cli.CommandLine;
@@ -12,13 +12,15 @@ import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.session.StartedProgram;
+import io.kvorum.ctl.text.Text;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Holds a lock until the command, or a program that it runs, ends (T180–T187). */
 public final class Lock implements Action {
-    private static final long WHERE_NONE_IS_GIVEN = 60;
+    private static final long FALLBACK_TTL_SECONDS = 60;
 
     public static Command command() {
         return new Command("lock", "<lockname> [exec-command arg1 arg2 ...]", "Acquires a distributed lock")
@@ -38,36 +40,37 @@ public final class Lock implements Action {
         if (line.words().isEmpty()) {
             throw Failure.badArguments("lock takes a lock name argument and an optional command to execute");
         }
-        long seconds = line.number("ttl") > 0 ? line.number("ttl") : WHERE_NONE_IS_GIVEN;
+        Duration ttl = Duration.ofSeconds(line.number("ttl") > 0 ? line.number("ttl") : FALLBACK_TTL_SECONDS);
         List<String> program = line.words().subList(1, line.words().size());
-        try (Session session = Session.open(line, invocation);
-                Contender self = Contender.enter(session.server(), line.words().get(0), seconds, ByteString.EMPTY)) {
-            invocation.process().onInterrupt(() -> Contender.giveUp(self, invocation));
-            ResponseHeader acquired = self.awaitTurn();
-            RangeResponse own = self.own();
-            if (own.getKvsCount() == 0) {
-                // Its lease has ended in the queue, so the next waiter holds the lock.
-                throw new Failure(Failure.ERROR, "mutex: session is expired");
+        byte[] name = Text.bytes(line.words().get(0));
+        try (Session session = Session.open(line, invocation)) {
+            try (Contender self = new Contender(session, invocation, ttl)) {
+                Ownership held = self.acquire(
+                        (client, lease) ->
+                                DistributedLock.of(client, name).withTtl(ttl).lock(lease),
+                        "mutex: session is expired");
+                if (program.isEmpty()) {
+                    self.hold(held);
+                    throw new Failure(Failure.ERROR, "session expired");
+                }
+                run(program, held, invocation);
+            } catch (EtcdException failure) {
+                throw session.server().failure(failure);
             }
-            if (program.isEmpty()) {
-                self.hold(own, session, invocation);
-                throw new Failure(Failure.ERROR, "session expired");
-            }
-            run(program, self, acquired.getRevision(), invocation);
         } catch (ServerFailure refused) {
             throw Session.failure(Failure.ERROR, refused);
         }
     }
 
-    private static void run(List<String> program, Contender self, long revision, Invocation invocation) {
-        Map<String, String> variables =
-                Map.of("ETCD_LOCK_KEY", self.key().toStringUtf8(), "ETCD_LOCK_REV", Long.toString(revision));
+    private static void run(List<String> program, Ownership held, Invocation invocation) {
+        long revision = held.acquisition().getHeader().getRevision();
+        Map<String, String> variables = Map.of("ETCD_LOCK_KEY", held.key(), "ETCD_LOCK_REV", Long.toString(revision));
         // A signal does not end the program, so the lock is kept until that has ended.
         CompletableFuture<Integer> status = new CompletableFuture<>();
         invocation.process().onInterrupt(status::join);
         try {
             StartedProgram ended = StartedProgram.run(program, variables, invocation);
-            self.release();
+            held.close();
             status.complete(ended.status());
             if (!ended.problem().isEmpty()) {
                 throw new Failure(ended.status(), ended.problem());

@@ -1,6 +1,7 @@
 package io.kvorum.ctl.text;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.client.keys.KeyPrefix;
 
 /** Ranges of keys: from a first key up to the key before an end. */
 public final class Ranges {
@@ -11,13 +12,6 @@ public final class Ranges {
 
     /** The end of all keys that begin like this one. */
     public static ByteString prefixEnd(ByteString prefix) {
-        byte[] end = prefix.toByteArray();
-        for (int i = end.length - 1; i >= 0; i--) {
-            if (end[i] != -1) {
-                end[i]++;
-                return ByteString.copyFrom(end, 0, i + 1);
-            }
-        }
-        return NO_END;
+        return new KeyPrefix(prefix).end();
     }
 }

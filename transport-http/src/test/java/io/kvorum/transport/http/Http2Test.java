@@ -172,8 +172,14 @@ class Http2Test {
         SslContext tls = TlsContexts.forClient(identity, List.of("h2")).current();
         try (UnfinishedRequests hog = new UnfinishedRequests(node.address(), tls)) {
             hog.begin(10_000);
-            await(() -> !hog.isConnected());
-            assertThat(node.memory.refused()).isPositive();
+            await(() -> node.memory.refused() > 0);
+            // A stalled client is disconnected only while another one needs the memory.
+            await(() -> {
+                if (node.memory.tryTake(node.memory.largest())) {
+                    node.memory.give(node.memory.largest());
+                }
+                return !hog.isConnected();
+            });
             assertThat(send(request("/version")).statusCode()).isEqualTo(200);
             assertThat(send(request("/v3/kv/put").POST(BodyPublishers.ofString("{}")))
                             .statusCode())

@@ -20,23 +20,35 @@ final class JournalSimulationTest {
     @ParameterizedTest
     @CsvSource({"1, 10", "3, 40", "5, 10"})
     void nothingIsPromisedAndNotKept(int members, long seeds) {
-        Coverage coverage = new Coverage();
-        for (long seed = BASE_SEED; seed < BASE_SEED + seeds * TIMES; seed++) {
-            ClusterRun.Result result =
-                    new ClusterRun(seed, SimulationSettings.of(members, new JournalParts().get())).run();
-            assertThat(result.violations())
-                    .as("%d members, seed %d of base seed %d:%n%s", members, seed, BASE_SEED, result.trace())
-                    .isEmpty();
-            coverage.addAll(result.coverage());
-        }
+        Coverage coverage = run(SimulationSettings.of(members, new JournalParts().get()), seeds);
         if (members == 3) {
             for (Trouble trouble : Trouble.values()) {
                 assertThat(coverage.of(trouble.text)).as(trouble.text).isPositive();
             }
             assertThat(coverage.of("emptied members")).as("emptied members").isPositive();
-            assertThat(coverage.of("snapshot installs")).as("snapshot installs").isPositive();
         }
         assertThat(coverage.of("calls answered")).as("calls answered").isGreaterThan(50 * seeds);
+    }
+
+    /** A leader releases entries only after 10 seconds, which it rarely survives at the usual rate of faults. */
+    @Test
+    void membersCatchUpFromSnapshots() {
+        SimulationSettings settings = SimulationSettings.of(3, new JournalParts().get())
+                .withDuration(Duration.ofSeconds(50))
+                .withFaultPause(Duration.ofSeconds(3));
+        assertThat(run(settings, 6).of("snapshot installs")).isPositive();
+    }
+
+    private static Coverage run(SimulationSettings settings, long seeds) {
+        Coverage coverage = new Coverage();
+        for (long seed = BASE_SEED; seed < BASE_SEED + seeds * TIMES; seed++) {
+            ClusterRun.Result result = new ClusterRun(seed, settings).run();
+            assertThat(result.violations())
+                    .as("%d members, seed %d of base seed %d:%n%s", settings.members(), seed, BASE_SEED, result.trace())
+                    .isEmpty();
+            coverage.addAll(result.coverage());
+        }
+        return coverage;
     }
 
     /** The minimiser and anyone who looks for a fault rely on it. */

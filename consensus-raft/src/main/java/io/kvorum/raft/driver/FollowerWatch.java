@@ -21,6 +21,7 @@ final class FollowerWatch {
     private final int ticksMax;
     private final long entriesMax;
     private final TreeMap<MemberId, Followed> followers = new TreeMap<>();
+    private int startupGraceTicks;
 
     /**
      * Makes a watch.
@@ -30,6 +31,7 @@ final class FollowerWatch {
     FollowerWatch(int electionTicks, long entriesMax) {
         this.ticksMax = PATIENCE_TIMEOUTS * electionTicks;
         this.entriesMax = entriesMax;
+        this.startupGraceTicks = LeaderWatch.STARTUP_GRACE_TIMEOUTS * electionTicks;
     }
 
     /** What was seen of one follower. */
@@ -39,11 +41,13 @@ final class FollowerWatch {
         private long lag = Long.MAX_VALUE;
         private int ticksBehind;
         private boolean silent;
+        private boolean warned;
         private boolean behind;
     }
 
     /** One tick, with what a leader knows of the others; on others nothing. */
     void tick(List<ConsensusStatus.Peer> peers, long lastIndex) {
+        startupGraceTicks = Math.max(0, startupGraceTicks - 1);
         followers.keySet().removeIf(id -> isMissing(id, peers));
         for (ConsensusStatus.Peer peer : peers) {
             Followed followed = followers.computeIfAbsent(peer.id(), newcomer -> new Followed());
@@ -67,14 +71,19 @@ final class FollowerWatch {
         followed.ticksSilent = heard ? 0 : followed.ticksSilent + 1;
         if (followed.ticksSilent == ticksMax) {
             followed.silent = true;
+        } else if (heard && followed.silent) {
+            followed.silent = false;
+            followed.warned = false;
+            LOG.info("member {} is responding again", peer.id());
+        }
+        boolean mayBeStarting = followed.contact == 0 && startupGraceTicks > 0;
+        if (followed.silent && !followed.warned && !mayBeStarting) {
+            followed.warned = true;
             LOG.warn(
                     "member {} has not responded for {} election timeouts: check that it is running and"
                             + " that its peer URLs are reachable",
                     peer.id(),
                     PATIENCE_TIMEOUTS);
-        } else if (heard && followed.silent) {
-            followed.silent = false;
-            LOG.info("member {} is responding again", peer.id());
         }
     }
 
@@ -98,6 +107,11 @@ final class FollowerWatch {
 
     List<MemberId> silent() {
         return those(followed -> followed.silent);
+    }
+
+    /** The silent members that a warning was logged for. */
+    List<MemberId> warned() {
+        return those(followed -> followed.warned);
     }
 
     List<MemberId> behind() {

@@ -12,12 +12,18 @@ final class LeaderWatch {
     /** Elections take their time; after so many election timeouts without a leader something is wrong. */
     private static final int PATIENCE_TIMEOUTS = 5;
 
+    /** Members start one after another, so for this many election timeouts a member that is not up yet is no reason to warn. */
+    static final int STARTUP_GRACE_TIMEOUTS = 60;
+
     private final RaftCore core;
     private final int ticksMax;
+    private final int electionTicks;
     private int ticksWithoutLeader;
+    private boolean hadLeader;
 
     LeaderWatch(RaftCore core, int electionTicks) {
         this.core = core;
+        this.electionTicks = electionTicks;
         this.ticksMax = PATIENCE_TIMEOUTS * electionTicks;
     }
 
@@ -30,14 +36,23 @@ final class LeaderWatch {
                         view.leader().get());
             }
             ticksWithoutLeader = 0;
+            hadLeader = true;
             return;
         }
         ticksWithoutLeader++;
-        if (ticksWithoutLeader == ticksMax && core.membership().voters().size() > 1) {
+        if (core.membership().voters().size() <= 1) {
+            return;
+        }
+        int timeoutsMax = hadLeader ? PATIENCE_TIMEOUTS : STARTUP_GRACE_TIMEOUTS;
+        if (ticksWithoutLeader == timeoutsMax * electionTicks) {
             LOG.warn(
                     "no leader for {} election timeouts: a majority of the members {} cannot be reached,"
                             + " and writes fail until it can; start them, or check the network between the peer URLs",
-                    PATIENCE_TIMEOUTS,
+                    timeoutsMax,
+                    core.membership().voters());
+        } else if (ticksWithoutLeader == ticksMax) {
+            LOG.info(
+                    "waiting for a majority of the members {} to start and elect a leader",
                     core.membership().voters());
         }
     }

@@ -36,8 +36,21 @@ final class FollowerWatchTest {
         tick(last, 5, 5);
         tick(last, 5, 5);
         assertThat(watch.silent()).containsExactly(ONE);
+        assertThat(watch.warned()).containsExactly(ONE);
         answers(5, 5);
         assertThat(watch.silent()).isEmpty();
+        assertThat(watch.warned()).isEmpty();
+    }
+
+    @Test
+    void aMemberThatNeverRespondedIsReportedAfterTheStartupGracePeriod() {
+        for (int i = 1; i < LeaderWatch.STARTUP_GRACE_TIMEOUTS * ELECTION_TICKS; i++) {
+            tick(0, 0, 5);
+        }
+        assertThat(watch.silent()).containsExactly(ONE);
+        assertThat(watch.warned()).isEmpty();
+        tick(0, 0, 5);
+        assertThat(watch.warned()).containsExactly(ONE);
     }
 
     @Test

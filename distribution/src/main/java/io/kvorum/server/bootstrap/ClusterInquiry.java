@@ -13,6 +13,11 @@ public interface ClusterInquiry {
      */
     List<RunningCluster> askMembers(List<String> urls, Duration limit);
 
+    /** Like {@link #askMembers}, for members that may not have started yet: a missing response is no reason to warn. */
+    default List<RunningCluster> askMembersIfRunning(List<String> urls, Duration limit) {
+        return askMembers(urls, limit);
+    }
+
     /**
      * Asks whoever listens at a peer URL which version its cluster has agreed upon, such as {@code 3.7.0}.
      *

@@ -146,7 +146,8 @@ final class FirstStart {
         if (consensus.call(() -> ((ConsensusFactory) consensus.factory()).allowsSecondLife())) {
             return;
         }
-        inquiry.askMembers(listed.urlsOfOthers(name), INQUIRY).forEach(running -> refuseSecondLife(ownId, running));
+        inquiry.askMembersIfRunning(listed.urlsOfOthers(name), INQUIRY)
+                .forEach(running -> refuseSecondLife(ownId, running));
     }
 
     /** A member that lost its data may have voted with them: with none it could vote a second time (C62). */

@@ -37,7 +37,8 @@ record Handover(MemberId self, Consensus consensus, PeerTransport peers, Members
                 .filter(id -> connectedSince(id) != 0)
                 .min(Comparator.comparingLong(this::connectedSince));
         if (heir.isEmpty()) {
-            LOG.warn("leadership transfer failed: unhealthy cluster, no other voter is connected");
+            // Normal for the last member of a cluster that is being stopped.
+            LOG.info("leadership transfer failed: unhealthy cluster, no other voter is connected");
             return;
         }
         try {

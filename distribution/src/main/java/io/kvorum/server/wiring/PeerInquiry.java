@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Asks by the chosen peer transport, as a stranger. Transport and threads come with the first question; after
@@ -47,18 +48,28 @@ final class PeerInquiry implements ClusterInquiry, AutoCloseable {
 
     @Override
     public List<RunningCluster> askMembers(List<String> urls, Duration limit) {
+        return askMembers(urls, limit, Level.WARN);
+    }
+
+    @Override
+    public List<RunningCluster> askMembersIfRunning(List<String> urls, Duration limit) {
+        return askMembers(urls, limit, Level.INFO);
+    }
+
+    private List<RunningCluster> askMembers(List<String> urls, Duration limit, Level unreachable) {
         List<RunningCluster> answers = new ArrayList<>();
         ask(MembersProtocol.MEMBERS_CHANNEL, urls, limit)
-                .forEach(question -> answer(question, answer -> read(MembersProtocol.decodeMembers(answer)))
-                        .filter(known -> !known.members().isEmpty())
-                        .ifPresent(answers::add));
+                .forEach(
+                        question -> answer(question, unreachable, answer -> read(MembersProtocol.decodeMembers(answer)))
+                                .filter(known -> !known.members().isEmpty())
+                                .ifPresent(answers::add));
         return answers;
     }
 
     @Override
     public Optional<String> askClusterVersion(String url, Duration limit) {
         return ask(MembersProtocol.VERSION_CHANNEL, List.of(url), limit).stream()
-                .flatMap(question -> answer(question, MembersProtocol::decodeVersions).stream())
+                .flatMap(question -> answer(question, Level.WARN, MembersProtocol::decodeVersions).stream())
                 .findFirst()
                 .flatMap(MembersProtocol.Versions::cluster);
     }
@@ -89,13 +100,15 @@ final class PeerInquiry implements ClusterInquiry, AutoCloseable {
         return resources.opened("peer query transport", parts.createForStranger(runtime));
     }
 
-    private static <A> Optional<A> answer(Question question, Function<Bytes, A> reading) {
+    private static <A> Optional<A> answer(Question question, Level unreachable, Function<Bytes, A> reading) {
         try {
             Bytes answer = question.answer().get(question.limit().plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
             return Optional.of(reading.apply(answer));
         } catch (ExecutionException | TimeoutException | IllegalArgumentException failure) {
             Throwable cause = failure instanceof ExecutionException wrapped ? wrapped.getCause() : failure;
-            LOG.atWarn()
+            boolean reached = failure instanceof IllegalArgumentException
+                    || HandshakeFailure.reason(cause).isPresent();
+            LOG.atLevel(reached ? Level.WARN : unreachable)
                     .addKeyValue("address", question.url())
                     .addKeyValue("error", cause instanceof TimeoutException ? "timed out" : reason(cause))
                     .log("failed to get cluster response");

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** How far the member has applied, and whether that goes too slowly, under etcd's names. Apply lane. */
 final class ApplyMeters {
@@ -31,6 +32,9 @@ final class ApplyMeters {
     private final Histogram[][] durations = new Histogram[Operation.CODE_MAX + 1][2];
 
     private volatile boolean installing;
+
+    /** The first batch after startup also loads classes, so its duration says little about the member's health. */
+    private Level slowLevel = Level.INFO;
 
     /** @param slowFrom applying one list of entries for longer is told in the log */
     ApplyMeters(NodeRuntime runtime, Duration slowFrom, LongSupplier publishedIndex) {
@@ -110,12 +114,13 @@ final class ApplyMeters {
         long took = clock.nanoseconds() - begun;
         if (took > slowNanoseconds) {
             slow.increment();
-            LOGGER.atWarn()
+            LOGGER.atLevel(slowLevel)
                     .addKeyValue("took", took / 1_000 / 1_000.0 + "ms")
                     .addKeyValue("expected-duration", slowNanoseconds / 1_000_000 + "ms")
                     .addKeyValue("entries", entries)
                     .addKeyValue("last-index", lastIndex)
                     .log("apply request took too long");
         }
+        slowLevel = Level.WARN;
     }
 }

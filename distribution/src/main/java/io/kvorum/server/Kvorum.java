@@ -1,11 +1,14 @@
 package io.kvorum.server;
 
 import io.kvorum.api.rpc.Services;
+import io.kvorum.client.ClientBuilder;
+import io.kvorum.client.EtcdClient;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.config.source.ConfigurationException;
+import io.kvorum.server.logging.FallbackLogging;
 import io.kvorum.server.plugin.Misfit;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
@@ -26,8 +29,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -40,18 +44,18 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>It is the same server as the process, with the same settings; it reads no environment and sets no system property,
- * and it never ends the program. One thing is different: unless a setting speaks of other members
- * ({@code listen-peer-urls}, {@code initial-cluster}), it stays alone and opens no port for them.
+ * and it never ends the program. One thing is different: without {@link Builder#cluster} or a peer setting
+ * ({@code listen-peer-urls}, {@code initial-cluster}), it is a single member and opens no peer port.
  */
 public final class Kvorum implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Kvorum.class);
-
     private final Node node;
+    private final MemberClient client;
     private final Optional<Path> temporaryDirectory;
     private boolean closed;
 
-    private Kvorum(Node node, Optional<Path> temporaryDirectory) {
+    private Kvorum(Node node, Optional<Path> temporaryDirectory, Optional<Consumer<ClientBuilder>> clientOptions) {
         this.node = node;
+        this.client = new MemberClient(node.clientAddresses(), clientOptions);
         this.temporaryDirectory = temporaryDirectory;
     }
 
@@ -62,7 +66,17 @@ public final class Kvorum implements AutoCloseable {
 
     /** Where clients connect, as a URL with the real port: {@code http://127.0.0.1:41207}. */
     public String clientEndpoint() {
-        return node.clientUrls().get(0).replaceFirst("//(0\\.0\\.0\\.0|\\[::]):", "//127.0.0.1:");
+        return MemberClient.connectable(node.clientUrls().get(0));
+    }
+
+    /**
+     * Returns a client that is connected to this member. Every call returns the same client, which {@link #close} closes; do not close it
+     * yourself. Thread-safe. With TLS or authentication, configure it through {@link Builder#clientOptions}.
+     *
+     * @throws IllegalStateException if the server is closed, does not serve gRPC, or requires TLS and has no client options
+     */
+    public EtcdClient client() {
+        return client.get();
     }
 
     /**
@@ -86,8 +100,12 @@ public final class Kvorum implements AutoCloseable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            node.close();
-            temporaryDirectory.ifPresent(Kvorum::deleteTree);
+            try {
+                client.close(); // first, or the member would wait for its open streams
+            } finally {
+                node.close();
+                temporaryDirectory.ifPresent(Kvorum::deleteTree);
+            }
         }
     }
 
@@ -109,6 +127,8 @@ public final class Kvorum implements AutoCloseable {
 
         private final Map<String, String> settings = new LinkedHashMap<>();
         private final List<KvorumPlugin> plugins = new ArrayList<>();
+        private Map<String, String> clusterSettings = Map.of();
+        private Optional<Consumer<ClientBuilder>> clientOptions = Optional.empty();
         private boolean temporary;
         private boolean inMemory;
         private Clock clock = SystemClock.INSTANCE;
@@ -134,6 +154,32 @@ public final class Kvorum implements AutoCloseable {
             return setting("listen-client-urls", url).setting("advertise-client-urls", url);
         }
 
+        /**
+         * Makes the server a member of a cluster. Every member passes the same map and its own name, at the first start and at restarts.
+         * After the first start, the membership in the data directory applies.
+         *
+         * <p>The member listens for peers at its own URL, or on all interfaces if that URL has a host name other than {@code localhost}.
+         * It listens for clients on a free loopback port. {@link #port} and {@link #setting} override both, in any order.
+         *
+         * @param self this member's name
+         * @param peerUrls the peer URL of each member by name, including this one, such as {@code http://10.0.0.1:2380}
+         * @throws ConfigurationException if {@code self} is not listed, a name or URL is invalid, or two members have the same address
+         */
+        public Builder cluster(String self, Map<String, String> peerUrls) {
+            clusterSettings = EmbeddedCluster.settings(self, peerUrls);
+            return this;
+        }
+
+        /**
+         * Configures {@link Kvorum#client()}, for example with TLS options or credentials.
+         *
+         * @param options called when the client is first requested
+         */
+        public Builder clientOptions(Consumer<ClientBuilder> options) {
+            clientOptions = Optional.of(options);
+            return this;
+        }
+
         /** Any setting, by its flag's name without dashes. */
         public Builder setting(String name, String value) {
             settings.put(name, value);
@@ -157,28 +203,73 @@ public final class Kvorum implements AutoCloseable {
         }
 
         /**
-         * Starts the server; returns when it serves.
+         * Starts the server, and returns when it serves requests. A member of a cluster serves once a majority of the members is running,
+         * so this waits for the others, without a timeout. Interrupting the thread stops the member. See also {@link #startAsync}.
          *
          * @throws ConfigurationException if settings are wrong; names all that are
          * @throws ComponentException if it cannot start here: a sentence says why
          */
         public Kvorum start() {
             try {
-                return startNode();
+                FallbackLogging.installIfNeeded();
+                return copyWithClusterSettings().startNode();
             } catch (LinkageError misfit) { // Of the server itself; those of parts have sentences already.
                 throw new ComponentException(Misfit.sentence(misfit, List.of()).orElseGet(misfit::toString), misfit);
             }
         }
 
+        /**
+         * Runs {@link #start} on its own thread, for an application that must finish starting before the other members are running.
+         * Cancelling the future, or completing it with {@code orTimeout}, stops the member in the background.
+         */
+        public CompletableFuture<Kvorum> startAsync() {
+            Builder copy = copyWithClusterSettings();
+            CompletableFuture<Kvorum> started = new CompletableFuture<>();
+            Thread starter = new Thread(() -> copy.startInto(started), "kvorum-start");
+            starter.start();
+            started.whenComplete((server, failure) -> {
+                if (failure != null && Thread.currentThread() != starter) {
+                    starter.interrupt();
+                }
+            });
+            return started;
+        }
+
+        private void startInto(CompletableFuture<Kvorum> started) {
+            try {
+                Kvorum server = start();
+                if (!started.complete(server)) {
+                    server.close();
+                }
+            } catch (RuntimeException | Error failure) {
+                started.completeExceptionally(failure);
+            }
+        }
+
+        private Builder copyWithClusterSettings() {
+            Builder copy = new Builder();
+            if (!clusterSettings.isEmpty() && !settings.containsKey("listen-client-urls")) {
+                copy.port(0);
+            }
+            copy.settings.putAll(clusterSettings);
+            copy.settings.putAll(settings);
+            copy.plugins.addAll(plugins);
+            copy.clientOptions = clientOptions;
+            copy.temporary = temporary;
+            copy.inMemory = inMemory;
+            copy.clock = clock;
+            return copy;
+        }
+
         private Kvorum startNode() {
             if (!temporary) {
-                return new Kvorum(Node.start(configuration(settings), clock), Optional.empty());
+                return new Kvorum(Node.start(configuration(settings), clock), Optional.empty(), clientOptions);
             }
             Path directory = makeTemporaryDirectory();
             Map<String, String> completed = new LinkedHashMap<>(settings);
             completed.put("data-dir", directory.resolve("data").toString());
             try {
-                return new Kvorum(Node.start(configuration(completed), clock), Optional.of(directory));
+                return new Kvorum(Node.start(configuration(completed), clock), Optional.of(directory), clientOptions);
             } catch (RuntimeException | Error failure) {
                 deleteTree(directory);
                 throw failure;
@@ -200,7 +291,7 @@ public final class Kvorum implements AutoCloseable {
                     .toArray(String[]::new);
             ConfigurationSources sources = new ConfigurationSources(flags, Map.of());
             if (sources.read(folder -> registry) instanceof Request.Start start) {
-                start.configuration().warnings().forEach(LOG::warn);
+                start.configuration().warnings().forEach(LoggerFactory.getLogger(Kvorum.class)::warn);
                 return start.configuration();
             }
             throw new IllegalArgumentException("unknown setting among " + given.keySet());

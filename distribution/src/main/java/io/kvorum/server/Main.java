@@ -11,8 +11,7 @@ import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.config.source.Problem;
-import io.kvorum.server.logging.LogSetup;
-import io.kvorum.server.logging.UnconfiguredLogback;
+import io.kvorum.server.logging.ProcessLogging;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.runtime.OldGeneration;
 import io.kvorum.server.runtime.ProcessMetrics;
@@ -63,7 +62,7 @@ public final class Main {
         preset("io.netty.jfr.enabled", "false");
         // Chronicle makes formats for dates, for which Java would look through a thousand languages.
         preset("java.locale.providers", "SPI");
-        UnconfiguredLogback.choose();
+        ProcessLogging.selectProvider();
     }
 
     private static void preset(String property, String value) {
@@ -73,7 +72,7 @@ public final class Main {
     /** Runs the process to its end, or to the point where only a signal ends it; gives the exit code (C84). */
     private static int run(String[] arguments, Map<String, String> environment) {
         try {
-            LogSetup.apply("info", requestsJson(arguments, environment), "default");
+            ProcessLogging.apply("info", requestsJson(arguments, environment), "default");
             if (arguments.length > 0 && arguments[0].equals(RestoreCommand.NAME)) {
                 List<String> rest = List.of(arguments).subList(1, arguments.length);
                 return restore(rest, environment);
@@ -160,7 +159,7 @@ public final class Main {
      * @param started gets it before anybody is told that it serves
      */
     static Node start(Configuration configuration, SystemdNotice systemd, Consumer<Node> started) {
-        LogSetup.apply(
+        ProcessLogging.apply(
                 configuration.get(LogSettings.LOG_LEVEL),
                 configuration.get(LogSettings.LOG_FORMAT).equals("json"),
                 configuration.get(LogSettings.LOG_OUTPUTS));

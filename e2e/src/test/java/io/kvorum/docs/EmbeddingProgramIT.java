@@ -49,7 +49,9 @@ final class EmbeddingProgramIT {
         assertThat(advice.find()).as(refusal).isTrue();
 
         fillIn("advice", advice.group());
-        assertThat(buildAndRun(0)).contains("\"revision\":\"2\"");
+        assertThat(buildAndRun(0)).contains("\"revision\":\"2\"").doesNotContain("DEBUG", "SLF4J");
+        assertThat(librariesOfTheProgram())
+                .noneMatch(jar -> jar.startsWith("logback-") || jar.startsWith("jul-to-slf4j"));
         assertThat(librariesOfTheProgram()).isSubsetOf(librariesOfThisBuild());
     }
 

@@ -1,0 +1,46 @@
+package io.kvorum.server.logging;
+
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logging of a server process. It uses Logback, which a custom server that depends only on {@code kvorum-embedded} does not have; such a
+ * server logs through its own SLF4J provider, or through {@link FallbackLogging}.
+ */
+public final class ProcessLogging {
+    private static final boolean HAS_LOGBACK =
+            has("ch.qos.logback.classic.LoggerContext") && has("org.slf4j.bridge.SLF4JBridgeHandler");
+
+    private ProcessLogging() {}
+
+    /** Selects the SLF4J provider. Must be called before the first logger is requested. */
+    public static void selectProvider() {
+        if (HAS_LOGBACK) {
+            UnconfiguredLogback.choose();
+            return;
+        }
+        FallbackLogging.installIfNeeded();
+        if (LoggerFactory.getILoggerFactory() instanceof FallbackLogging fallback) {
+            fallback.includeInfo();
+        }
+    }
+
+    /** Applies the log settings as {@link LogSetup#apply} does, or warns that they have no effect. */
+    public static void apply(String level, boolean json, String outputs) {
+        if (HAS_LOGBACK) {
+            LogSetup.apply(level, json, outputs);
+        } else if (json || !level.equals("info") || !outputs.equals("default")) {
+            LoggerFactory.getLogger(ProcessLogging.class)
+                    .warn("--log-level, --log-format and --log-outputs have no effect without Logback and"
+                            + " jul-to-slf4j; add the dependency io.kvorum:kvorum-distribution, which includes them");
+        }
+    }
+
+    private static boolean has(String className) {
+        try {
+            Class.forName(className, false, ProcessLogging.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException missing) {
+            return false;
+        }
+    }
+}

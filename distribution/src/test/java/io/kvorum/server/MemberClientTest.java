@@ -1,0 +1,73 @@
+package io.kvorum.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kvorum.api.etcdserverpb.AuthEnableRequest;
+import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
+import io.kvorum.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.kvorum.client.EtcdClient;
+import io.kvorum.client.TlsOptions;
+import io.kvorum.client.recipe.DistributedLock;
+import io.kvorum.client.recipe.Ownership;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class MemberClientTest {
+    private final Kvorum.Builder builder = Kvorum.embedded().inMemory().port(0);
+
+    @Test
+    void isSharedAndClosedWithTheServer() throws InterruptedException {
+        Kvorum server = builder.start();
+        Ownership lock;
+        try (server) {
+            assertThat(server.client()).isSameAs(server.client());
+            lock = DistributedLock.of(server.client(), "lock")
+                    .withTtl(Duration.ofDays(1))
+                    .lock();
+            assertThat(lock.isHeld()).isTrue();
+        }
+        // An open client would keep reconnecting until the lease expires.
+        assertThat(lock.lost()).succeedsWithin(Duration.ofMinutes(1));
+        assertThatThrownBy(server::client).hasMessage("the embedded server is closed");
+    }
+
+    @Test
+    void needsOptionsForTls() {
+        builder.setting("listen-client-urls", "https://127.0.0.1:0").setting("auto-tls", "true");
+        try (Kvorum server = builder.start()) {
+            assertThatThrownBy(server::client).hasMessageContainingAll("only with TLS", "clientOptions");
+        }
+        builder.clientOptions(client -> client.tls(TlsOptions.usual().withoutVerification()));
+        try (Kvorum server = builder.start()) {
+            assertThat(server.client().put("key", "value")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void logsInOnceAuthenticationIsEnabled() {
+        builder.setting("bcrypt-cost", "4").clientOptions(client -> client.user("root", "secret"));
+        try (Kvorum server = builder.start()) {
+            EtcdClient client = server.client();
+            client.auth()
+                    .userAdd(AuthUserAddRequest.newBuilder()
+                            .setName("root")
+                            .setPassword("secret")
+                            .build());
+            client.auth()
+                    .userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                            .setUser("root")
+                            .setRole("root")
+                            .build());
+            client.auth().authEnable(AuthEnableRequest.getDefaultInstance());
+            assertThat(client.put("key", "value")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void needsGrpc() {
+        try (Kvorum server = builder.setting("client-transports", "http").start()) {
+            assertThatThrownBy(server::client).hasMessageContaining("kvorum-transport-grpc");
+        }
+    }
+}

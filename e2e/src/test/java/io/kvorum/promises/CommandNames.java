@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 
 /** Scripts with the variables that they read, and the server's commands with the flags of their own. */
 final class CommandNames implements Names {
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Z][A-Z0-9_]+)");
+    /** Not those of the locale, which every program reads through the C library. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(?!LANG\\b|LC_)([A-Z][A-Z0-9_]+)");
+
     private static final Pattern COMMAND = Pattern.compile("(?m)^  kvorum ([a-z]+)");
     private static final Path ROOT = Path.of("..");
     private static final Path LAUNCHERS = ROOT.resolve("distribution/src/main/launcher");

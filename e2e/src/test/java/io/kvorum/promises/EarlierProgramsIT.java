@@ -17,14 +17,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Programs that were compiled with earlier releases run on this one as they are (docs/spi-policy.md). */
 final class EarlierProgramsIT {
     private static final String FIRST = "had nothing, put at 2, got bar, saw bar";
-    private static final List<String> ANSWERS = List.of(
-            FIRST, "had bar, put at 3, got bar, saw bar", FIRST, FIRST, FIRST + "; ok 3, text", FIRST + "; ok 3, text");
 
     @TempDir
     Path directory;
 
     static Stream<Release> releases() {
         return Release.all().stream();
+    }
+
+    /** What each of {@link #servers} prints. Only the first release's line transport reports the revision of a put. */
+    private static List<String> answers(Release release) {
+        String line = release.toString().equals("03758f01") ? "; ok 3, text" : "; ok, text";
+        return List.of(
+                FIRST, "had bar, put at 3, got bar, saw bar", FIRST, FIRST, FIRST + line, FIRST + "; ok 3, text");
     }
 
     /** One for each port of the plug-ins, and one more for the files that the first has left. */
@@ -44,7 +49,7 @@ final class EarlierProgramsIT {
     @MethodSource("releases")
     void aServerWithPluginsAmongItsLibraries(Release release) throws IOException {
         assertThat(run(release, EmbeddedProgram.class, "had ", servers("").toArray(String[]::new)))
-                .isEqualTo(ANSWERS);
+                .isEqualTo(answers(release));
     }
 
     @ParameterizedTest
@@ -54,7 +59,9 @@ final class EarlierProgramsIT {
         Files.copy(release.programs(), plugins.resolve("programs.jar"));
         List<String> servers = servers(" plugin-dir=" + plugins);
         for (int i = 0; i < servers.size() - 1; i++) { // The last one needs a library of the server.
-            assertThat(EmbeddedProgram.run(servers.get(i))).as(servers.get(i)).isEqualTo(ANSWERS.get(i));
+            assertThat(EmbeddedProgram.run(servers.get(i)))
+                    .as(servers.get(i))
+                    .isEqualTo(answers(release).get(i));
         }
     }
 

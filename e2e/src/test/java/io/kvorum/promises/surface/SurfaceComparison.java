@@ -108,7 +108,15 @@ public final class SurfaceComparison {
         if (isNew(status)) {
             additions.add(name);
         }
-        addBreaks(name, compatibility);
+        if (!wasPackagePrivate(compatibility)) {
+            addBreaks(name, compatibility);
+        }
+    }
+
+    /** japicmp reports the removal of such a member, although no program could use it. */
+    private static boolean wasPackagePrivate(JApiCompatibility element) {
+        return element instanceof JApiBehavior member
+                && member.getAccessModifier().getOldModifier().orElse(null) == AccessModifier.PACKAGE_PROTECTED;
     }
 
     private void addBreaks(String name, JApiCompatibility element) {

@@ -22,6 +22,7 @@ final class SurfaceComparisonTest {
                 public interface Gone {}
                 public static class Tool {
                     public Tool(int size) {}
+                    Tool(String internal) {}
                     public String name() { return ""; }
                     protected void turn() {}
                     public void stop() {}
@@ -40,6 +41,7 @@ final class SurfaceComparisonTest {
         String later = EARLIER.replace("void open();", "void open(); default void close() {}")
                 .replace("public void stop()", "public Tool() {} @Deprecated public void stop()")
                 .replace("sealed interface Answer {", "sealed interface Answer { int count();")
+                .replace("Tool(String internal) {}", "")
                 .replace("public void attempt() {}", "");
         SurfaceComparison comparison = compare(later);
         assertThat(comparison.breaks()).isEmpty();

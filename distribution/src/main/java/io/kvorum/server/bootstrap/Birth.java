@@ -189,7 +189,8 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
     private static void requireSame(String flag, String written, String chosen, DataDirectory directory) {
         if (!written.equals(chosen)) {
             throw new ComponentException("the data in " + directory.root() + " were written with --" + flag + "="
-                    + written + ", and --" + flag + "=" + chosen + " cannot read them");
+                    + written + ", and --" + flag + "=" + chosen + " cannot read them; start with --" + flag + "="
+                    + written + ", or convert the directory with kvorumutl migrate");
         }
     }
 }

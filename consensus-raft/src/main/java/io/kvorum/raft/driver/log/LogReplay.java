@@ -190,7 +190,7 @@ public final class LogReplay implements RecordVisitor {
                     "the storage has applied up to entry " + applied.index() + ", but the log holds entries "
                             + (index.baseIndex() + 1) + " to " + index.lastIndex()
                             + ": log and data do not belong together, or one of them was lost;"
-                            + " restore both from the same backup");
+                            + " replace the member, restore a backup, or recover the data with kvorumutl salvage");
         }
         if (index.terms().lastTerm() > MessageRules.NUMBER_MAX) {
             throw new ComponentException(
@@ -213,7 +213,8 @@ public final class LogReplay implements RecordVisitor {
             throw new ComponentException(
                     "the storage last applied entry " + applied.index() + " of term " + applied.term()
                             + ", but in the log that entry has term " + term
-                            + ": log and data do not belong together");
+                            + ": log and data do not belong together;"
+                            + " replace the member, restore a backup, or recover the data with kvorumutl salvage");
         }
         if (hardState.commit() > index.lastIndex()) {
             throw new WalCorruptionException(

@@ -51,6 +51,7 @@
     <module>consensus-journal</module>
     <module>junit</module>
     <module>jetcd-test</module>
+    <module>spring-integration</module>
     <module>archetypes</module>
     <module>e2e</module>
     <module>benchmarks</module>
@@ -129,6 +130,9 @@
 
     <!-- storage-rocksdb, which is not in the archive -->
     <rocksdb.version>11.8.1</rocksdb.version>
+
+    <!-- spring-integration: the oldest supported line. Classes compiled against the generic LockRegistry of 7 would break reflection on 6 -->
+    <spring-integration.version>6.5.10</spring-integration.version>
 
     <!-- wal-chronicle: the versions that the POM of chronicle-queue resolves to (its BOM names versions that do not exist) -->
     <chronicle-queue.version>2026.4</chronicle-queue.version>

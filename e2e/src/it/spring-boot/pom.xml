@@ -76,6 +76,10 @@
           <groupId>org.jspecify</groupId>
           <artifactId>jspecify</artifactId>
         </dependency>
+        <dependency>
+          <groupId>org.springframework.integration</groupId>
+          <artifactId>spring-integration-core</artifactId>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class SpringBootIT {
     private static final Path PROJECT = Path.of("src/it/spring-boot");
-    private static final Pattern CLASS = Pattern.compile("^class (\\w+)", Pattern.MULTILINE);
+    private static final Pattern CLASS = Pattern.compile("^(?:class|record) (\\w+)", Pattern.MULTILINE);
 
     private static final String CLIENT = """
         <dependency>
@@ -50,10 +50,12 @@ final class SpringBootIT {
         import io.kvorum.api.etcdserverpb.*;
         import io.kvorum.api.mvccpb.*;
         import io.kvorum.client.EtcdClient;
+        import io.kvorum.spring.integration.*;
         import java.util.Map;
         import java.util.concurrent.ConcurrentHashMap;
         import org.apache.commons.logging.LogFactory;
         import org.springframework.beans.factory.annotation.Value;
+        import org.springframework.context.annotation.*;
         import org.springframework.core.env.*;
         import org.springframework.stereotype.Component;
         """;
@@ -82,7 +84,9 @@ final class SpringBootIT {
         build.copy(PROJECT, project);
         Page page = Page.of("docs/spring-boot.md");
         Path pom = project.resolve("pom.xml");
-        String dependencies = page.blocks("xml").get(0).code() + CLIENT;
+        String dependencies = page.blocks("xml").get(0).code()
+                + CLIENT
+                + page.blocks("xml").get(1).code();
         Files.writeString(pom, Files.readString(pom).replace("<!-- dependencies -->", dependencies));
         for (Page.Block block : page.blocks("java")) {
             boolean test = block.section().equals("An etcd for tests");
@@ -105,7 +109,7 @@ final class SpringBootIT {
     void thePageWorksWithBothLines() throws Exception {
         for (String version : Files.readAllLines(VERSIONS)) {
             String output = build.run(project, "test", "-Dboot.version=" + version);
-            assertThat(output).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+            assertThat(output).contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0");
         }
     }
 }

@@ -20,6 +20,6 @@
     <example.sources>LinePlugin.java LineTransport.java LineConnection.java LineCommands.java</example.sources>
     <example.tests>LineContractTest.java LineClient.java</example.tests>
     <gap.code>connections.forEach(connection -> connection.drain(end));</gap.code>
-    <gap.replacement>close(); // TODO CLI-8: this cuts off the calls under way. Decide how they get their answers before the end.</gap.replacement>
+    <gap.replacement>close(); // TODO CLI-8: this aborts the calls in progress. Let them complete before closing.</gap.replacement>
   </properties>
 </project>

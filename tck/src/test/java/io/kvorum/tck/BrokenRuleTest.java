@@ -8,7 +8,7 @@ import org.opentest4j.TestAbortedException;
 
 final class BrokenRuleTest {
     private static final String STO2 =
-            "STO-2 does not hold: After a crash, the state is that after some batch, at or after the"
+            "STO-2 does not hold: After a crash, the storage recovers to the end of some batch, no earlier than the"
                     + " last completed flush.\nComplete the stage returned by flush() only when all earlier batches"
                     + " are synced, and recover from disk in create().";
 

@@ -12,7 +12,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** Speaks the protocol for the contract kit. */
+/** A client of the line protocol, used by the contract kit. */
 final class LineClient implements TransportClient {
     private final Socket socket;
     private final BufferedReader in;

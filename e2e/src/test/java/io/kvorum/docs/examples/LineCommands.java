@@ -25,7 +25,7 @@ import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.client.ClientCall;
 import java.util.stream.Collectors;
 
-/** Turns the lines of one client into calls. One thread. */
+/** Translates the lines of one client into service calls. Used by a single thread. */
 final class LineCommands {
     private final Services services;
     private final ClientCall streams;
@@ -33,7 +33,7 @@ final class LineCommands {
     private WatchStream changes;
     private KeepAliveStream renewals;
 
-    /** @param streams the call that watches and renewals belong to */
+    /** @param streams the call that owns the watch and keep-alive streams */
     LineCommands(Services services, ClientCall streams, LineConnection client) {
         this.services = services;
         this.streams = streams;
@@ -58,7 +58,7 @@ final class LineCommands {
         }
     }
 
-    /** What the stream says to it follows in lines of its own. */
+    /** Acknowledges the request; the responses of the stream follow on separate lines. */
     private <Q> void send(ClientCall call, ClientStream<Q> stream, Q request) {
         client.awaitDemand(stream);
         client.answer(call, "ok");
@@ -104,7 +104,7 @@ final class LineCommands {
                 .build();
     }
 
-    /** One stream for all leases of the client. */
+    /** All leases of the client share one keep-alive stream. */
     private KeepAliveStream renewals() {
         if (renewals == null) {
             renewals = find(Lease.class)
@@ -122,7 +122,7 @@ final class LineCommands {
                 .build();
     }
 
-    /** One stream for all that the client watches. */
+    /** All watches of the client share one stream. */
     private WatchStream changes() {
         if (changes == null) {
             changes = find(Watch.class).open(streams, client.sink(LineCommands::lines));

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * One connection with two threads: one reads, the other writes, so that neither a call nor a slow client holds up anybody else. A line is
- * handled when the one before has its answer. The end of the client's input is the end of the connection.
+ * A connection with a reader thread and a writer thread, so that neither a call nor a slow client blocks other clients. Each line is
+ * handled after the response to the previous one has been sent. The connection closes at the end of the client's input.
  */
 final class LineConnection {
     private final Socket socket;
@@ -35,7 +35,7 @@ final class LineConnection {
     private final LineCommands commands;
     private ClientCall call;
 
-    /** Writes at most one answer and one element of each stream; what comes after the end is dropped. */
+    /** Holds at most one response and one element per stream; writes submitted after shutdown are dropped. */
     private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
             0,
             1,
@@ -58,7 +58,7 @@ final class LineConnection {
         return new ClientCall(context.runtime().clientMemory(), client, Runnable::run);
     }
 
-    /** Returns when the connection has ended. */
+    /** Serves the connection until it is closed. */
     void run() {
         try {
             InputStream in = new BufferedInputStream(socket.getInputStream());
@@ -69,7 +69,7 @@ final class LineConnection {
                 }
             }
         } catch (IOException gone) {
-            // The client went away, or this side has closed.
+            // The client disconnected, or the server closed the socket.
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
@@ -81,7 +81,7 @@ final class LineConnection {
         }
     }
 
-    /** Null at the end of the input, and for a line that is too long: its client is disconnected (CLI-11). */
+    /** Returns null at the end of the input or if the line is too long, which disconnects the client (CLI-11). */
     private String readLine(InputStream in) throws IOException {
         int most = context.requestBytesMax() + ClientTransportContext.MESSAGE_OVERHEAD;
         ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -103,12 +103,12 @@ final class LineConnection {
         }
     }
 
-    /** CLI-1: the one form of errors. */
+    /** Formats all errors in one place (CLI-1). */
     static String error(KvorumException failure) {
         return "error " + failure.status().number() + " " + failure.text();
     }
 
-    /** Any thread, which does not wait for the client (CLI-5). */
+    /** May be called from any thread, and does not wait for the client (CLI-5). */
     void answer(ClientCall answered, String line) {
         answered.memory().leave(line.length());
         writer.execute(() -> {
@@ -126,7 +126,7 @@ final class LineConnection {
         }
     }
 
-    /** A stream with one element on its way at a time: when it has left, the next one is taken (CLI-3). */
+    /** Returns a sink that accepts the next element only after the previous one has been written (CLI-3). */
     <T> Sink<T> sink(Function<T, String> form) {
         return new Sink<>() {
             private final AtomicBoolean busy = new AtomicBoolean();
@@ -168,7 +168,7 @@ final class LineConnection {
         };
     }
 
-    /** Blocks the reading thread, and with it the client, until the stream wants a request (CLI-13). */
+    /** Blocks the reader thread, and therefore the client, until the stream has demand (CLI-13). */
     void awaitDemand(ClientStream<?> stream) {
         while (!stream.hasDemand() && !socket.isClosed()) {
             demand.acquireUninterruptibly();
@@ -179,7 +179,7 @@ final class LineConnection {
         demand.release();
     }
 
-    /** Waits for the call under way, up to a reading of the node's clock (CLI-8). */
+    /** Waits for the call in progress until the deadline {@code end} on the runtime's clock, then closes (CLI-8). */
     void drain(long end) {
         try {
             turn.tryAcquire(end - context.runtime().clock().nanoseconds(), TimeUnit.NANOSECONDS);
@@ -189,7 +189,7 @@ final class LineConnection {
         close();
     }
 
-    /** Any thread; the reading one does the rest. */
+    /** May be called from any thread; the reader thread does the remaining cleanup. */
     void close() {
         try {
             socket.close();

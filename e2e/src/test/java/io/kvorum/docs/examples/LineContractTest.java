@@ -14,7 +14,7 @@ final class LineContractTest extends ClientTransportContract {
         return new LinePlugin.Factory();
     }
 
-    /** Only for a transport with a port of its own. */
+    /** Needed only if the transport listens on its own port. */
     @Override
     protected Config config(ClientTransportFactory factory, int port) {
         return Config.builder(factory.configKeys())

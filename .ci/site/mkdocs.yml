@@ -39,7 +39,7 @@ nav:
   - Start: [index.md, tour.md, console.md, packages.md, commands.md]
   - Java: [client.md, recipes.md, testing.md, spring-boot.md, embedding.md]
   - Go, Python: [languages.md, http.md]
-  - Run it:
+  - Operations:
       - operations.md
       - cluster.md
       - kubernetes.md
@@ -52,8 +52,8 @@ nav:
       - postgresql.md
       - troubleshooting.md
       - Monitoring: [monitoring/README.md, monitoring/etcd-rules.md]
-  - Move from etcd: [migration.md, compatibility.md]
-  - Write a part:
+  - Migration: [migration.md, compatibility.md]
+  - Extending:
       - architecture.md
       - Plug-ins:
           - plugins/README.md
@@ -66,7 +66,7 @@ nav:
   - Research:
       - simulation.md
       - benchmarks.md
-      - Rules of etcd:
+      - etcd's behaviour:
           - rules/README.md
           - rules/behaviour.md
           - rules/scenarios.md

@@ -6,7 +6,7 @@ import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
-import io.kvorum.transport.grpc.wire.Demand;
+import io.kvorum.transport.grpc.connection.Demand;
 import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.grpc.wire.Inbound;
 import io.kvorum.transport.netty.CallAccount;
@@ -38,6 +38,9 @@ final class StreamCall<Q, A> extends GrpcCall<Q, A> implements Demand {
         this.streams = environment.streams();
         this.sink = new CallSink<>(this, () -> streams.remove(this));
         this.keepsRequest = keepsRequest;
+        if (!keepsRequest) {
+            arrival.pauseBy(this);
+        }
     }
 
     /** Gives the stream to its service; on the event loop, before anything else. */

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A client of the contract kit that speaks gRPC, and takes a message only when it is asked to read. */
-class GrpcTransportClient implements TransportClient {
+final class GrpcTransportClient implements TransportClient {
     private final ManagedChannel channel;
     private final Queue<OpenCall<?>> open = new ArrayDeque<>();
     private final Metadata metadata = new Metadata();

@@ -3,14 +3,18 @@ package io.kvorum.transport.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.NodeHealth;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.Watch;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.client.Endpoint.Traffic;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.tls.TlsCredentials;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
+import io.kvorum.tck.client.ScriptedWatch;
 import io.kvorum.tls.FileIdentity;
 import io.kvorum.tls.KeyPairFiles;
 import io.kvorum.tls.NamedFile;
@@ -33,6 +37,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.KeyManager;
@@ -79,7 +85,17 @@ class Http2Test {
         Config config = Config.builder(HttpSettings.KEYS)
                 .set(HttpSettings.HOST_WHITELIST, "known.example")
                 .build();
-        node = new TestNode(config, reflection, List.of(endpoint), "grpc", "http").serve();
+        node = new TestNode(config, reflection, List.of(endpoint), "grpc", "http");
+        Services services = node.services
+                .builder()
+                .add(NodeHealth.class, node.health)
+                .build()
+                .withService(Watch.class, watch -> (context, sink) -> {
+                    ScriptedWatch opened = (ScriptedWatch) watch.open(context, sink);
+                    opened.setDemand(0);
+                    return opened;
+                });
+        node.transports.forEach(transport -> transport.serve(services));
 
         identity = FileIdentity.read(TlsSettings.client(trust).showing(files("client", AUTHORITY.issue("alice"))));
         TlsCredentials own = identity.current();
@@ -186,6 +202,28 @@ class Http2Test {
                     .isEqualTo(200);
         }
         await(() -> node.memory.taken() == 0);
+    }
+
+    /** The body is larger than the node's memory for clients, so it has to wait at the client. */
+    @Test
+    void cli13_aGatewayStreamWithoutDemandIsPausedByFlowControl() throws Exception {
+        int count = 256;
+        String create = "{\"create_request\":{\"key\":\"" + "A".repeat(48 * 1024) + "\"}}";
+        CompletableFuture<?> response = client.sendAsync(
+                request("/v3/watch")
+                        .POST(BodyPublishers.fromPublisher(BodyPublishers.ofString(create.repeat(count))))
+                        .build(),
+                BodyHandlers.discarding());
+        ScriptedWatch watch = node.services.watches().poll(90, TimeUnit.SECONDS);
+        await(() -> node.memory.taken() > 1 << 20 || !watch.calls().isEmpty());
+        assertThat(watch.calls().poll(1, TimeUnit.SECONDS)).isNull();
+
+        watch.setDemand(count);
+        for (int i = 0; i < count; i++) {
+            assertThat(watch.calls().poll(90, TimeUnit.SECONDS)).isEqualTo("CREATE_REQUEST");
+        }
+        watch.sink().complete();
+        response.get(90, TimeUnit.SECONDS);
     }
 
     private static void await(BooleanSupplier condition) {

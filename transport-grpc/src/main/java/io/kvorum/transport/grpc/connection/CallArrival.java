@@ -18,6 +18,8 @@ public final class CallArrival {
     private final int begunAtRead;
     private BooleanSupplier answersHeld = () -> false;
     private MessagePieces pieces;
+    private Demand demand;
+    private PausableRequests pausable;
     private long taken;
 
     /** @param refuse answers a message that is not read */
@@ -51,6 +53,23 @@ public final class CallArrival {
     /** Whether bytes of answers wait until the client wants them. */
     public boolean holdsAnswers() {
         return answersHeld.getAsBoolean();
+    }
+
+    /** Lets the call pause its requests. Before any of them arrives. */
+    public void pauseBy(Demand callDemand) {
+        demand = callDemand;
+    }
+
+    boolean isPausable() {
+        return demand != null;
+    }
+
+    /** Only the receiver of the first call is used. */
+    PausableRequests pausable(PausableRequests.Receiver receiver) {
+        if (pausable == null) {
+            pausable = new PausableRequests(demand, receiver, refuse);
+        }
+        return pausable;
     }
 
     public int messageBytesMax() {

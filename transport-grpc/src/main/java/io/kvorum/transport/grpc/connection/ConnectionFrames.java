@@ -30,6 +30,7 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
     /** Stands for a call of a method that is gRPC's own, or unknown. */
     private static final Object OTHER = new Object();
 
+    private final Http2ConnectionHandler handler;
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey callKey;
     private final Connections connections;
@@ -50,6 +51,7 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
             MemoryBudget budget,
             Clock clock) {
         super(handler.decoder().frameListener());
+        this.handler = handler;
         this.connection = handler.connection();
         this.callKey = connection.newKey();
         this.connections = connections;
@@ -175,14 +177,43 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
         } else {
             countIdle();
         }
-        if (httpStreams != null && httpStreams.takeData(streamId, data, endOfStream)) {
-            return data.readableBytes() + padding;
+        RequestChannel request = httpStreams == null ? null : httpStreams.find(streamId);
+        if (request != null) {
+            request.receiveBody(data.retainedSlice(), endOfStream);
+            return padding + request.windowToReturn(data.readableBytes());
         }
         CallArrival call = call(streamId);
         if (call == null) {
             // A method of gRPC's own, whose limits are gRPC's too, or a call that is over.
             return super.onDataRead(ctx, streamId, data, padding, endOfStream);
         }
+        if (call.isPausable()) {
+            call.pausable((bytes, last) -> passIfOpen(ctx, streamId, call, bytes, last))
+                    .add(data, endOfStream);
+            return padding;
+        }
+        return pass(ctx, streamId, call, data, padding, endOfStream);
+    }
+
+    /** May run outside {@link #onDataRead}, where Netty would handle the result and the errors. */
+    private void passIfOpen(ChannelHandlerContext ctx, int streamId, CallArrival call, ByteBuf data, boolean last) {
+        Http2Stream stream = connection.stream(streamId);
+        if (stream == null) {
+            return;
+        }
+        try {
+            int unused = pass(ctx, streamId, call, data, 0, last);
+            if (connection.local().flowController().consumeBytes(stream, unused)) {
+                ctx.flush();
+            }
+        } catch (Http2Exception failure) {
+            handler.onError(ctx, false, failure);
+        }
+    }
+
+    private int pass(
+            ChannelHandlerContext ctx, int streamId, CallArrival call, ByteBuf data, int padding, boolean endOfStream)
+            throws Http2Exception {
         MessagePieces pieces = call.pieces();
         if (pieces == null) {
             if (MessagePieces.areWhole(data, call.messageBytesMax())) {

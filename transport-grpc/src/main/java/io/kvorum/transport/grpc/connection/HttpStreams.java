@@ -85,16 +85,6 @@ final class HttpStreams {
         }
     }
 
-    /** Takes a part of a request's body; false if the stream is a call of gRPC. */
-    boolean takeData(int streamId, ByteBuf data, boolean endOfStream) {
-        RequestChannel request = find(streamId);
-        if (request == null) {
-            return false;
-        }
-        request.receiveBody(data.retainedSlice(), endOfStream);
-        return true;
-    }
-
     private static int size(Http2Headers headers) {
         int size = 0;
         for (Map.Entry<CharSequence, CharSequence> header : headers) {
@@ -109,7 +99,8 @@ final class HttpStreams {
         return request != null && request.isAnswered();
     }
 
-    private RequestChannel find(int streamId) {
+    /** Null if the stream is a gRPC call. */
+    RequestChannel find(int streamId) {
         Http2Stream stream = handler.connection().stream(streamId);
         return stream == null ? null : stream.getProperty(requestKey);
     }
@@ -127,6 +118,17 @@ final class HttpStreams {
         public void sendData(ByteBuf data, boolean last, ChannelPromise sent) {
             handler.encoder().writeData(context, stream.id(), data, 0, last, sent);
             handler.flush(context);
+        }
+
+        @Override
+        public void resumeReceiving(int bytes) {
+            try {
+                if (handler.connection().local().flowController().consumeBytes(stream, bytes)) {
+                    handler.flush(context);
+                }
+            } catch (Http2Exception failure) {
+                handler.onError(context, false, failure);
+            }
         }
 
         @Override

@@ -53,6 +53,7 @@ public final class RequestChannel extends AbstractChannel {
     private boolean writing;
     private boolean ended;
     private long dropped;
+    private int withheld;
     private Future<?> lateReset;
 
     /** @param account of what the request costs until its stream is over */
@@ -86,6 +87,15 @@ public final class RequestChannel extends AbstractChannel {
             account.awaitNothing();
         }
         receive(last ? new DefaultLastHttpContent(part) : new DefaultHttpContent(part));
+    }
+
+    /** How much window to return now for body bytes that were just received: none while the reader has switched auto-read off. */
+    public int windowToReturn(int bytes) {
+        if (config.isAutoRead() || !open) {
+            return bytes;
+        }
+        withheld += bytes;
+        return 0;
     }
 
     /** The stream is closed in both directions, or was reset. */
@@ -180,7 +190,11 @@ public final class RequestChannel extends AbstractChannel {
 
     @Override
     protected void doBeginRead() {
-        // The request comes as the client sends it; how much of it is kept is for the server of requests to decide.
+        int bytes = withheld;
+        withheld = 0;
+        if (bytes > 0 && !ended) {
+            stream.resumeReceiving(bytes);
+        }
     }
 
     @Override

@@ -22,4 +22,7 @@ public interface RequestStream {
      * @param errorCode of RFC 9113, section 7
      */
     void reset(long errorCode);
+
+    /** Returns flow-control window that {@link RequestChannel#windowToReturn} withheld. */
+    void resumeReceiving(int bytes);
 }

@@ -49,12 +49,19 @@ final class HttpStream extends ServedStream implements RequestStream {
         }
         requestEnded = last;
         if (!last) {
-            returnWindow(windowBytes);
+            returnWindow(request.windowToReturn(windowBytes));
         }
         request.receiveBody(Unpooled.copiedBuffer(bytes, from, end - from), last);
         if (answerEnded && last && !over) {
             forget();
             request.end();
+        }
+    }
+
+    @Override
+    public void resumeReceiving(int bytes) {
+        if (!over && !requestEnded) {
+            returnWindow(bytes);
         }
     }
 

@@ -23,6 +23,9 @@ final class ClientMessages<Q extends Message> {
     /** An object up to this length costs the client's account nothing; most are shorter. */
     private static final int FREE_BYTES = 8 * 1024;
 
+    /** More than a client may still send over HTTP/2 after reading was paused. */
+    private static final int UNREAD_BYTES = 4 << 20;
+
     private final Function<byte[], List<Q>> reader;
     private final ClientStream<Q> client;
     private final Consumer<KvorumException> refusal;
@@ -54,7 +57,7 @@ final class ClientMessages<Q extends Message> {
         this.refusal = refusal;
         this.exchange = exchange;
         this.memory = exchange.memory();
-        this.unread = new UnreadBytes(exchange.memory(), bytesMax);
+        this.unread = new UnreadBytes(exchange.memory(), Math.max(bytesMax, UNREAD_BYTES));
         this.bytesMax = bytesMax;
     }
 

@@ -1,8 +1,8 @@
-package io.kvorum.transport.grpc.wire;
+package io.kvorum.transport.grpc.connection;
 
 import io.kvorum.transport.netty.CallAccount;
 
-/** Implemented by a {@link CallListener} that can ask its connection to stop passing messages on. Event loop only. */
+/** Implemented by a call that can ask its connection to stop passing messages on. Event loop only. */
 public interface Demand {
     /** Whether the call wants another message now. */
     boolean hasDemand();

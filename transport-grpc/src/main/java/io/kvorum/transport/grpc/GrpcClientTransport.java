@@ -1,6 +1,7 @@
 package io.kvorum.transport.grpc;
 
 import io.grpc.Server;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
@@ -125,7 +126,7 @@ final class GrpcClientTransport implements ClientTransport {
             builder.addService(definition);
             known.put(definition.getServiceDescriptor().getName(), definition);
         });
-        builder.addService(ProtoReflectionServiceV1.newInstance());
+        builder.addService(ServerInterceptors.intercept(ProtoReflectionServiceV1.newInstance(), new ReflectionLimit()));
         return builder.fallbackHandlerRegistry(new UnknownMethods(known));
     }
 

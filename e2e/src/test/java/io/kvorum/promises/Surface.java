@@ -14,6 +14,7 @@ import io.kvorum.simulation.node.Parts;
 import io.kvorum.simulation.node.SharedSystem;
 import io.kvorum.simulation.node.SharedSystemFailure;
 import io.kvorum.spi.KvorumPlugin;
+import io.kvorum.spring.integration.KvorumLockRegistry;
 import io.kvorum.tck.ContractRun;
 import io.kvorum.testing.TestCluster;
 import java.util.List;
@@ -35,6 +36,7 @@ record Surface(String title, ClassesOfModule module, Predicate<Class<?>> promise
             of("tck", ContractRun.class, type -> true),
             of("testing", TestCluster.class, type -> true),
             of("junit", KvorumTest.class, type -> true),
+            of("spring-integration", KvorumLockRegistry.class, type -> true),
             // The other packages of these are public for each other.
             of("client", EtcdClient.class, type -> !type.getPackageName().endsWith(".http2")),
             of(

@@ -39,15 +39,6 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-memory</artifactId>
     </dependency>
-    <!-- Members that run as processes log as the server does -->
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jul-to-slf4j</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

@@ -17,17 +17,6 @@
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-distribution</artifactId>
-      <!-- The logging backend of a server process. An application chooses its own -->
-      <exclusions>
-        <exclusion>
-          <groupId>ch.qos.logback</groupId>
-          <artifactId>logback-classic</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>jul-to-slf4j</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>

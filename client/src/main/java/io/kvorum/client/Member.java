@@ -64,6 +64,9 @@ final class Member {
         if (present != null && present.usable()) {
             return present;
         }
+        if (closed) {
+            throw EtcdException.unreached("the client was closed", null);
+        }
         Deadline patience = deadline.orIn(settings.connectTimeout());
         boolean mine = false;
         try {

@@ -26,9 +26,10 @@
     </developer>
   </developers>
 
-  <!-- The other POM for those who use Kvorum in a build of their own -->
+  <!-- The other POMs for those who use Kvorum in a build of their own -->
   <modules>
     <module>embedded</module>
+    <module>member</module>
   </modules>
 
   <properties>
@@ -145,6 +146,11 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-member</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -8,7 +8,7 @@ import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.config.source.ConfigurationException;
-import io.kvorum.server.logging.FallbackLogging;
+import io.kvorum.server.logging.ProcessLogging;
 import io.kvorum.server.plugin.Misfit;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
@@ -211,7 +211,7 @@ public final class Kvorum implements AutoCloseable {
          */
         public Kvorum start() {
             try {
-                FallbackLogging.installIfNeeded();
+                ProcessLogging.prepareForEmbedding();
                 return copyWithClusterSettings().startNode();
             } catch (LinkageError misfit) { // Of the server itself; those of parts have sentences already.
                 throw new ComponentException(Misfit.sentence(misfit, List.of()).orElseGet(misfit::toString), misfit);

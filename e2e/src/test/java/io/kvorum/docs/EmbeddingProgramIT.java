@@ -53,6 +53,12 @@ final class EmbeddingProgramIT {
         assertThat(librariesOfTheProgram())
                 .noneMatch(jar -> jar.startsWith("logback-") || jar.startsWith("jul-to-slf4j"));
         assertThat(librariesOfTheProgram()).isSubsetOf(librariesOfThisBuild());
+
+        // Programs that were written against kvorum-embedded rely on its Logback.
+        Path pom = project.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replace("kvorum-member", "kvorum-embedded"));
+        assertThat(buildAndRun(0)).contains("\"revision\":\"2\"", "INFO").doesNotContain("DEBUG");
+        assertThat(librariesOfTheProgram()).anyMatch(jar -> jar.startsWith("logback-classic"));
     }
 
     /** Without those of Kvorum, and by the names of their jars. */

@@ -36,7 +36,7 @@ final class SeparateBuild {
         install(MODULES.resolve("archetypes/pom.xml"), "kvorum-archetypes", "pom");
         installModules(MODULES.resolve("archetypes"), "kvorum-archetype-");
         assumeTrue(has("kvorum-distribution"), "the server is not packaged");
-        installEmbedded();
+        installAggregates();
     }
 
     /** Whether the outer build has made this jar. */
@@ -57,10 +57,12 @@ final class SeparateBuild {
         }
     }
 
-    /** It has dependencies and no code, and is built after this module: nothing would be in its jar. */
-    private void installEmbedded() throws IOException {
-        install(MODULES.resolve("bom/embedded/pom.xml"), "kvorum-embedded", "pom");
-        new JarOutputStream(Files.newOutputStream(installed("kvorum-embedded", "jar")), new Manifest()).close();
+    /** They have dependencies and no code, and may be built after this module. */
+    private void installAggregates() throws IOException {
+        for (String name : List.of("embedded", "member")) {
+            install(MODULES.resolve("bom/" + name + "/pom.xml"), "kvorum-" + name, "pom");
+            new JarOutputStream(Files.newOutputStream(installed("kvorum-" + name, "jar")), new Manifest()).close();
+        }
     }
 
     private void install(Path file, String artifact, String extension) throws IOException {

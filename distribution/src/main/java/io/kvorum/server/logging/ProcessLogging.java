@@ -3,7 +3,7 @@ package io.kvorum.server.logging;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logging of a server process. It uses Logback, which a custom server that depends only on {@code kvorum-embedded} does not have; such a
+ * Logging of a server process. It uses Logback, which a custom server that depends only on {@code kvorum-member} does not have; such a
  * server logs through its own SLF4J provider, or through {@link FallbackLogging}.
  */
 public final class ProcessLogging {
@@ -21,6 +21,14 @@ public final class ProcessLogging {
         FallbackLogging.installIfNeeded();
         if (LoggerFactory.getILoggerFactory() instanceof FallbackLogging fallback) {
             fallback.includeInfo();
+        }
+    }
+
+    /** Prepares logging for a member inside an application, without overriding any choice that the application has made. */
+    public static void prepareForEmbedding() {
+        FallbackLogging.installIfNeeded();
+        if (HAS_LOGBACK) {
+            DefaultLogback.hideDebugMessages(LoggerFactory.getILoggerFactory());
         }
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applications in JVMs of their own, with the class path that {@code kvorum-embedded} gives them: no logging backend. */
+/** Applications in JVMs of their own, with the class path that {@code kvorum-member} gives them: no logging backend. */
 final class EmbeddedClusterIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int INCREMENTS = 5;

@@ -49,8 +49,8 @@ public record RaftSettings(
             8,
             1L << 20,
             1L << 40,
-            "Memory limit for entries that are not applied yet; above it, writes are rejected. Up to a"
-                    + " quarter as much holds applied entries for followers");
+            "Memory limit for unapplied entries, above which writes are rejected (a further quarter of it"
+                    + " caches applied entries for followers)");
 
     /** Everything that can be set. */
     public static final List<ConfigKey<?>> KEYS =

@@ -19,10 +19,10 @@ public final class CommandsPage {
         return of(
                 Catalogue.root(),
                 """
-                # Commands
+                # kvorumctl
 
-                This is the reference for `kvorumctl`, the command-line client for Kvorum and etcd. Run through a link named `etcdctl`, it behaves exactly
-                like etcdctl 3.7, so flags marked \u2020 are not available. With `ETCDCTL_API=2` it offers the commands of etcd's v2 API.
+                This is the reference for `kvorumctl`, the command-line client for Kvorum and etcd. When invoked through a link named `etcdctl`, it
+                behaves like etcdctl 3.7, so flags marked \u2020 are not available. With `ETCDCTL_API=2` it offers the commands of etcd's v2 API.
 
                 """,
                 "Each global flag has an environment variable: `--dial-timeout` is `ETCDCTL_DIAL_TIMEOUT`.\n\n");
@@ -36,7 +36,7 @@ public final class CommandsPage {
      */
     public static String of(Command root, String beginning, String aboutFlags) {
         StringBuilder page = new StringBuilder(beginning);
-        page.append("| command | does |\n|---|---|\n");
+        page.append("| command | purpose |\n|---|---|\n");
         for (Command command : root.commands()) {
             String anchor = command.name().toLowerCase(Locale.ROOT);
             page.append("| [`")
@@ -89,7 +89,8 @@ public final class CommandsPage {
                 text.append(isIndented ? "```text\n" : "```\n");
             }
             isCode = isIndented;
-            text.append(isCode ? line.replaceFirst("^ {2}", "") : line).append('\n');
+            text.append(isCode ? line.replaceFirst("^ {2}", "") : line.replace("<", "&lt;"))
+                    .append('\n');
         }
         // A blank line after an example belongs behind its end.
         return text.append(isCode ? "```\n" : "")
@@ -101,7 +102,7 @@ public final class CommandsPage {
     private static void flags(StringBuilder page, List<Flag> flags) {
         List<Flag> sorted = new ArrayList<>(flags);
         sorted.sort(Comparator.comparing(Flag::name));
-        page.append("| flag | initially | meaning |\n|---|---|---|\n");
+        page.append("| flag | default | meaning |\n|---|---|---|\n");
         for (Flag flag : sorted) {
             page.append("| `--").append(flag.name()).append('`');
             page.append(flag.letter() == 0 ? "" : ", `-" + flag.letter() + "`").append(flag.extra() ? " \u2020" : "");

@@ -26,7 +26,7 @@ public final class Delete implements Action {
                         Flag.bool("prefix", "delete all keys with the prefix <key>"),
                         Flag.bool("prev-kv", "print the deleted key-value pairs"),
                         Flag.bool("from-key", "delete all keys greater than or equal to <key>"),
-                        Flag.bool("range", "delete the range up to [range_end] without the warning and its delay"))
+                        Flag.bool("range", "delete the range up to [range_end] without a warning and a 2 s delay"))
                 .runs(new Delete());
     }
 

@@ -32,7 +32,7 @@ public final class Top implements Action {
                             etcdctl top --endpoints=10.0.0.1:2379
                             etcdctl top --once -w json
 
-                          Latencies cover the last ten intervals; "request" requires --metrics=extensive on the members.
+                          Latencies cover the last ten refreshes; the "request" column needs --metrics=extensive on the members.
                           "clients" counts connections for Kvorum, and open streams for etcd, which does not count
                           connections. Metrics are read from the client port, or from --metrics-url.\
                           """)

@@ -41,7 +41,7 @@ public final class User implements Action {
                                 .with(
                                         Flag.bool(
                                                         "interactive",
-                                                        "prompt for the password; =false reads it from standard input")
+                                                        "prompt for the password; if false, read it from standard input")
                                                 .initially("true"),
                                         Flag.string("new-user-password", "password of the new user"),
                                         Flag.bool(
@@ -57,7 +57,7 @@ public final class User implements Action {
                         new Command("passwd", "<user name> [options]", "Changes a user's password")
                                 .with(Flag.bool(
                                                 "interactive",
-                                                "prompt for the password; =false reads it from standard input")
+                                                "prompt for the password; if false, read it from standard input")
                                         .initially("true"))
                                 .runs(user),
                         new Command("revoke-role", "<user name> <role name>", "Revokes a role from a user").runs(user));

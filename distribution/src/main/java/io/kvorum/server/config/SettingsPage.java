@@ -32,7 +32,10 @@ public final class SettingsPage {
 
                 In the file, a key has the same name as its flag unless the table gives another. As in etcd, the file takes the durations of
                 etcd's settings as integer nanoseconds. Settings marked **Ignored** are accepted but have no effect, and the server logs a
-                warning about them at startup.
+                warning about them at startup. For settings marked **Always in effect**, Kvorum behaves as described whatever their value.
+
+                A value of type `bytes` may have the suffix `k`, `m` or `g`. Where a description says "by default at most 1/8 of the heap", the
+                listed default is reduced to that fraction on a small heap.
                 """);
         for (SettingGroup group : SettingGroup.values()) {
             page.append("\n## ").append(group.title()).append("\n\n").append(HEAD);
@@ -81,7 +84,9 @@ public final class SettingsPage {
     }
 
     private static <T> void appendKey(StringBuilder page, String name, ConfigKey<T> key, String meaning) {
-        String value = key.usualDefault().map(key::format).orElse("required");
+        String value = key.usualDefault()
+                .map(usual -> key.secret() ? "" : key.format(usual))
+                .orElse("required");
         page.append("| `").append(name).append("` | ");
         page.append(key.type().replace("|", "\\|")).append(" | ");
         page.append(value.isEmpty() ? "" : "`" + value.replace("|", "\\|") + "` ");

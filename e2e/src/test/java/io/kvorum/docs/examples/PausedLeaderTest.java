@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class PausedLeaderTest {
     // region page
     @Test
-    void isReplacedWhileItStandsStill() {
+    void isReplacedWhilePaused() {
         try (TestCluster cluster = TestCluster.of(3).processes().start()) {
             TestMember leader = cluster.leader();
             leader.pause(); // SIGSTOP: its connections stay open

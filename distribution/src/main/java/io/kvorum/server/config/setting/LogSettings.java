@@ -80,7 +80,7 @@ public final class LogSettings {
                 Setting.ignored(
                         LOGGING,
                         ConfigKey.bool("enable-pprof", false, "Serves Go's pprof profiling endpoints."),
-                        "use Java's profiling tools, see docs/operations.md"),
+                        "use Java Flight Recorder"),
                 Setting.active(LOGGING, METRICS),
                 Setting.always(LOGGING, LOGGER, "Kvorum has only one logger"),
                 Setting.active(LOGGING, LOG_LEVEL),

@@ -39,7 +39,7 @@ public final class MemberSettings {
     public static final ConfigKey<Long> QUOTA_BACKEND_BYTES = Keys.signed(
             "quota-backend-bytes",
             0,
-            "Storage size above which writes are rejected, in bytes; 0 means 2 GiB, a negative value"
+            "Size of keys, values and history above which writes are rejected, in bytes; 0 means 2 GiB, a negative value"
                     + " disables the quota.");
     public static final ConfigKey<Long> MAX_TXN_OPS = Keys.upTo(
             "max-txn-ops", 128, 1 << 20, "Maximum number of operations in each list of a transaction; 0 allows none.");
@@ -52,7 +52,7 @@ public final class MemberSettings {
             ConfigKey.bool("enable-grpc-gateway", true, "Serves the v3 API as JSON over HTTP (the gRPC gateway).");
 
     public static final ConfigKey<Boolean> ENABLE_V2 =
-            ConfigKey.bool("enable-v2", false, "Serves etcd's v2 API, which later etcd releases have removed.");
+            ConfigKey.bool("enable-v2", false, "Serves etcd's v2 API, which etcd 3.6 removed.");
 
     private MemberSettings() {}
 

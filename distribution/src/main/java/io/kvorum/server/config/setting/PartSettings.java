@@ -12,7 +12,7 @@ public final class PartSettings {
     public static final ConfigKey<String> WAL = ConfigKey.text(
             "wal",
             "chronicle",
-            "Write-ahead log implementation. The implementation named file writes the same format as"
+            "Write-ahead log implementation. \"file\" writes the same format as"
                     + " chronicle but needs no JVM flags, and is the default when the flags that"
                     + " chronicle needs are missing.");
     public static final ConfigKey<String> STORAGE = ConfigKey.text("storage", "mapdb", "Storage backend.");
@@ -20,7 +20,7 @@ public final class PartSettings {
     public static final String NO_PEERS = "none";
 
     public static final ConfigKey<String> PEER_TRANSPORT =
-            ConfigKey.text("peer-transport", "grpc", "Transport between members; a single member can use none.");
+            ConfigKey.text("peer-transport", "grpc", "Transport between members; a single member can use \"none\".");
     public static final ConfigKey<String> CLIENT_TRANSPORTS =
             ConfigKey.text("client-transports", "grpc,http", "Client transports, comma-separated.");
     public static final ConfigKey<String> PLUGIN_DIR = ConfigKey.text(
@@ -29,7 +29,7 @@ public final class PartSettings {
             "Plug-in directory, which holds jars or directories of jars. Empty means plugins/ in the"
                     + " server's installation.");
     public static final ConfigKey<Long> ROW_CACHE_BYTES = ConfigKey.heapBytes(
-            "row-cache-bytes", 32L << 20, 8, 0, 1L << 40, "Size of the cache for recently read or written rows");
+            "row-cache-bytes", 32L << 20, 8, 0, 1L << 40, "Size of the cache for recently read or written values");
 
     public static final ConfigKey<Long> INDEX_CHECKPOINT_BYTES = ConfigKey.bytes(
             "index-checkpoint-bytes",

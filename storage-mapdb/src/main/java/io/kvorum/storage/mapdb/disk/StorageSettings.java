@@ -24,7 +24,7 @@ public record StorageSettings(
             64L << 20,
             1L << 20,
             1L << 34,
-            "Journal size at which its pages are synced to the data file and the journal is reset");
+            "Size of the page journal at which its pages are synced to the data file and it is reset");
     public static final ConfigKey<Long> PINNED_BYTES_MAX = ConfigKey.bytes(
             "pinned-bytes-max",
             4L << 30,

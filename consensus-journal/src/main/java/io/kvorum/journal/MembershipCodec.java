@@ -101,7 +101,7 @@ final class MembershipCodec {
         void to(DataOutputStream out) throws IOException;
     }
 
-    /** PendingReads from memory, which may end too early. */
+    /** Reads from memory, which may end too early. */
     private interface Decoder<T> {
         T from(DataInputStream in) throws IOException;
     }

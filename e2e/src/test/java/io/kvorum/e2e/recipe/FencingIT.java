@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A holder that is paused past its lease cannot write. {@code -Dkvorum.fencing.rounds=10000} runs the long version. */
@@ -29,6 +31,7 @@ final class FencingIT {
     private static final int ROUNDS = Integer.getInteger("kvorum.fencing.rounds", 300);
 
     @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES) // for the long version
     void whileMembersAreKilledAndCutOff() {
         Random random = new Random(1);
         AtomicInteger faults = new AtomicInteger();

@@ -16,6 +16,7 @@
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-embedded</artifactId>
+      <version>${project.version}</version>
       <exclusions>
         <exclusion>
           <groupId>ch.qos.logback</groupId>

@@ -89,7 +89,7 @@ final class SpringBootIT {
                 + page.blocks("xml").get(1).code();
         Files.writeString(pom, Files.readString(pom).replace("<!-- dependencies -->", dependencies));
         for (Page.Block block : page.blocks("java")) {
-            boolean test = block.section().equals("An etcd for tests");
+            boolean test = block.section().equals("A server for tests");
             Path folder = project.resolve(test ? "src/test/java/demo" : "src/main/java/demo");
             Files.createDirectories(folder);
             Files.writeString(

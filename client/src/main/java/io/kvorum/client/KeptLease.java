@@ -65,15 +65,15 @@ public final class KeptLease implements AutoCloseable {
     }
 
     private void notifyObservers() {
-        for (CompletableFuture<Void> observer : observers) {
-            lost.copy().whenComplete((expired, failure) -> {
+        lost.copy().whenComplete((expired, failure) -> {
+            for (CompletableFuture<Void> observer : observers) {
                 if (failure == null) {
                     observer.complete(null);
                 } else {
                     observer.completeExceptionally(failure);
                 }
-            });
-        }
+            }
+        });
     }
 
     /** Stops renewing and revokes the lease, which deletes its keys. */

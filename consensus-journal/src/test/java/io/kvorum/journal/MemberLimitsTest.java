@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a member queues and retains is limited in bytes, not only in entries. */
+/** Queued proposals and retained entries are limited in bytes, not only in number. */
 final class MemberLimitsTest {
     @Test
     void retainedEntriesAreLimitedInBytes() {

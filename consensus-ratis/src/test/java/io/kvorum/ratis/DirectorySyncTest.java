@@ -51,7 +51,7 @@ final class DirectorySyncTest {
     private final String network = UUID.randomUUID().toString();
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private final List<Path> synced = new CopyOnWriteArrayList<>();
-    // What a power loss would leave
+    // The state that would survive a power loss
     private volatile String durableTermAndVote = "";
     private volatile Optional<Path> durableSegment = Optional.empty();
     private volatile boolean diskFails;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a learner, installed a snapshot, was promoted, outlived the founder, took 20 more puts and was killed.
  */
 final class EarlierDirectoryTest {
-    // What that member reported before it was killed
+    // The values that the member reported before it was killed
     private static final long REVISION = 172;
     private static final long COMPACT_REVISION = 60;
     private static final int HASH = 925_806_671;

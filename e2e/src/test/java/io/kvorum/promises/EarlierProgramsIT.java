@@ -25,7 +25,7 @@ final class EarlierProgramsIT {
         return Release.all().stream();
     }
 
-    /** What each of {@link #servers} prints. Only the first release's line transport reports the revision of a put. */
+    /** The expected output for each of {@link #servers}. Only the first release's line transport reports the revision of a put. */
     private static List<String> answers(Release release) {
         String line = release.toString().equals("03758f01") ? "; ok 3, text" : "; ok, text";
         return List.of(

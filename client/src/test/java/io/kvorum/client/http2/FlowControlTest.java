@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the client sends when a server changes its windows and limits. The test plays the server frame by frame. */
+/** The client's flow control when a server changes its windows and limits. The test plays the server frame by frame. */
 @Timeout(60)
 class FlowControlTest {
     private record Frame(int type, int flags, int stream, int length) {}

@@ -74,7 +74,7 @@ final class Connector {
         }
     }
 
-    /** What the server reports about a new connection. */
+    /** The server properties of a new connection. */
     private record Server(int backendPid, boolean fsync) {}
 
     private Session inspect(Connection connection) throws SQLException {

@@ -11,7 +11,7 @@ import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** What the plug-in and the JDBC driver log, including the driver's debug messages. */
+/** The log output of the plug-in and the JDBC driver, including the driver's debug messages. */
 final class RecordedLog implements AutoCloseable {
     private final ch.qos.logback.classic.Logger plugin =
             (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("io.kvorum.journal");

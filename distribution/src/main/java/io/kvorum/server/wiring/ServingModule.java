@@ -63,7 +63,7 @@ final class ServingModule extends AbstractModule {
         return Tracing.open(configuration, resources);
     }
 
-    /** What transports and embedding programs call. Available once the engine has started. */
+    /** The services for transports and embedding programs. Available once the engine has started. */
     @Provides
     @Singleton
     Services services(Engine engine, Tracing tracing, Audit audit) {

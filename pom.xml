@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
 
   <name>Kvorum</name>
-  <description>A key-value store in Java that speaks etcd's protocols, built from parts that can be replaced</description>
+  <description>A key-value store in Java that speaks etcd's protocols, built from replaceable plug-ins</description>
 
   <licenses>
     <license>
@@ -28,31 +28,40 @@
     <module>bom</module>
     <module>api</module>
     <module>spi</module>
-    <module>client</module>
-    <module>ctl</module>
-    <module>tck</module>
-    <module>memory</module>
-    <module>wal-chronicle</module>
-    <module>storage-mapdb</module>
-    <module>storage-rocksdb</module>
+
     <module>consensus-raft</module>
-    <module>consensus-ratis</module>
-    <module>state</module>
-    <module>utl</module>
-    <module>engine</module>
-    <module>simulation</module>
-    <module>tls</module>
-    <module>transport-netty</module>
+    <module>storage-mapdb</module>
+    <module>wal-chronicle</module>
     <module>transport-grpc</module>
-    <module>console</module>
     <module>transport-http</module>
-    <module>distribution</module>
-    <module>testing</module>
+
     <module>consensus-journal</module>
-    <module>junit</module>
-    <module>jetcd-test</module>
-    <module>spring-integration</module>
-    <module>archetypes</module>
+    <module>consensus-ratis</module>
+    <module>storage-rocksdb</module>
+
+    <module>core/state</module>
+    <module>core/engine</module>
+    <module>core/server</module>
+    <module>core/memory</module>
+    <module>core/tls</module>
+    <module>core/transport-netty</module>
+
+    <module>extensions/console</module>
+    <module>extensions/spring-integration</module>
+
+    <module>tools/client</module>
+    <module>tools/ctl</module>
+    <module>tools/utl</module>
+
+    <module>distribution</module>
+
+    <module>testkit/tck</module>
+    <module>testkit/testing</module>
+    <module>testkit/junit</module>
+    <module>testkit/jetcd-test</module>
+    <module>testkit/archetypes</module>
+
+    <module>simulation</module>
     <module>e2e</module>
     <module>benchmarks</module>
   </modules>
@@ -231,6 +240,11 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -11,9 +11,13 @@
   </parent>
   <artifactId>kvorum-distribution</artifactId>
   <name>Kvorum distribution</name>
-  <description>The composition root: configuration, plug-in registry, real runtime, launcher and the embedding API.</description>
+  <description>The composition root: Guice wiring, the embedding API, launchers and packages.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-server</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-api</artifactId>
@@ -40,48 +44,18 @@
       <artifactId>kvorum-utl</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-tls</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jul-to-slf4j</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.google.inject</groupId>
       <artifactId>guice</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
     </dependency>
     <!-- For "kvorum prepare". Optional, so that a program that embeds the server keeps its own version -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.jsonwebtoken</groupId>
-      <artifactId>jjwt-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.jsonwebtoken</groupId>
-      <artifactId>jjwt-impl</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.jsonwebtoken</groupId>
-      <artifactId>jjwt-gson</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- Notices to systemd: the JDK has no datagram sockets in the file system -->
     <dependency>

@@ -33,8 +33,8 @@ final class SeparateBuild {
         assumeTrue(System.getProperty("maven.home") != null, "the tests do not run inside Maven");
         install(MODULES.resolve("pom.xml"), "kvorum-parent", "pom");
         installModules(MODULES, "kvorum-");
-        install(MODULES.resolve("archetypes/pom.xml"), "kvorum-archetypes", "pom");
-        installModules(MODULES.resolve("archetypes"), "kvorum-archetype-");
+        install(MODULES.resolve("testkit/archetypes/pom.xml"), "kvorum-archetypes", "pom");
+        installModules(MODULES.resolve("testkit/archetypes"), "kvorum-archetype-");
         assumeTrue(has("kvorum-distribution"), "the server is not packaged");
         installAggregates();
     }

@@ -1,0 +1,48 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+  Turns an example of the pages into the templates of an archetype, so that there is one copy of it, which is compiled and tested.
+  The POM of each archetype sets:
+    example.sources, example.tests   its files
+    example.prefix                   of its classes; becomes "My"
+    example.name                     of its part; becomes the artifact's id
+    gap.code, gap.replacement        a decision that is left to the author, and what stands in its place
+-->
+<project default="templates">
+  <property name="templates" location="${project.build.outputDirectory}/archetype-resources"/>
+
+  <macrodef name="adopt">
+    <attribute name="files"/>
+    <attribute name="folder"/>
+    <sequential>
+      <copy todir="${templates}/@{folder}" encoding="UTF-8" overwrite="true">
+        <filelist dir="../../../e2e/src/test/java/io/kvorum/docs/examples" files="@{files}"/>
+        <filtermapper>
+          <replacestring from="${example.prefix}" to="My"/>
+        </filtermapper>
+        <filterchain>
+          <linecontainsregexp negate="true">
+            <regexp pattern="^// (end)?region"/>
+          </linecontainsregexp>
+          <replacestring from="io.kvorum.docs.examples" to="$${package}"/>
+          <replacestring from=" of the page" to=""/>
+          <replaceregex pattern="\b${example.prefix}(?=[A-Z])" replace="My" flags="g"/>
+          <replaceregex pattern='(return "|code |wal-|transport-|storage |log |consensus )${example.name}(?=["} -])' replace="\1%NAME%" flags="g"/>
+          <replacestring from="%NAME%" to="$${artifactId}"/>
+        </filterchain>
+      </copy>
+    </sequential>
+  </macrodef>
+
+  <target name="templates">
+    <copy todir="${project.build.outputDirectory}" encoding="UTF-8" overwrite="true">
+      <fileset dir="../shared"/>
+      <filterset>
+        <filter token="archetype" value="${project.artifactId}"/>
+        <filter token="version" value="${project.version}"/>
+      </filterset>
+    </copy>
+    <adopt files="${example.sources}" folder="src/main/java"/>
+    <adopt files="${example.tests}" folder="src/test/java"/>
+    <replace dir="${templates}/src/main/java" token="${gap.code}" value="${gap.replacement}" encoding="UTF-8" failOnNoReplacements="true"/>
+  </target>
+</project>

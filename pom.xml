@@ -46,6 +46,11 @@
     <module>core/tls</module>
     <module>core/transport-netty</module>
 
+    <module>extensions/audit</module>
+    <module>extensions/tracing</module>
+    <module>extensions/rate-limit</module>
+    <module>extensions/token-login</module>
+    <module>extensions/archive</module>
     <module>extensions/console</module>
     <module>extensions/spring-integration</module>
 
@@ -265,6 +270,31 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-transport-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-audit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-tracing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-rate-limit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-token-login</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-archive</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -84,6 +84,18 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- Every build has these: their flags belong to the server -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-audit</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-tracing</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+
     <!-- The default parts: optional, so that a custom build on this module does not inherit them -->
     <!-- bin/kvorumctl, which no server needs -->
     <dependency>
@@ -125,6 +137,24 @@
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-transport-http</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-rate-limit</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-token-login</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-archive</artifactId>
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>

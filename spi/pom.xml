@@ -11,13 +11,18 @@
   </parent>
   <artifactId>kvorum-spi</artifactId>
   <name>Kvorum SPI</name>
-  <description>The five ports of Kvorum, the plug-in entry, typed configuration keys and the runtime seam.</description>
+  <description>Kvorum's extension points, the plug-in entry point, typed settings and the runtime.</description>
 
   <dependencies>
-    <!-- Only io.kvorum.spi.client names api types: a storage or log plug-in compiles without protobuf. -->
+    <!-- Optional, so that a storage or log plug-in compiles without protobuf -->
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

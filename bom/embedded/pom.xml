@@ -48,6 +48,21 @@
       <artifactId>kvorum-transport-http</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-rate-limit</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-token-login</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-archive</artifactId>
+      <scope>runtime</scope>
+    </dependency>
 
     <!-- Several libraries ask for these in different versions. Maven takes what stands nearest: here, those that Kvorum was built with -->
     <dependency>

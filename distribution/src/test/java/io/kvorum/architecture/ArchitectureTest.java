@@ -40,10 +40,10 @@ final class ArchitectureTest {
             .that()
             .resideInAPackage("io.kvorum.spi..")
             .and()
-            .resideOutsideOfPackage("io.kvorum.spi.client..")
+            .resideOutsideOfPackages("io.kvorum.spi.client..", "io.kvorum.spi.interceptor..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "javax.net.ssl..", "io.kvorum.spi..");
+            .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify.annotations", "io.kvorum.spi..");
 
     @ArchTest
     static final ArchRule theClientPortMayNameTheApi = classes()

@@ -48,7 +48,7 @@ final class DecoratorsTest {
     /** Classes and test classes of all modules that were compiled. */
     private static List<Path> compiled() throws IOException {
         List<Path> paths = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(ROOT)) {
+        try (Stream<Path> modules = Files.walk(ROOT, 2)) {
             for (Path module : modules.sorted().toList()) {
                 Stream.of("target/classes", "target/test-classes")
                         .map(module::resolve)

@@ -32,7 +32,9 @@ final class SeparateBuild {
         this.repository = directory.resolve("repository");
         assumeTrue(System.getProperty("maven.home") != null, "the tests do not run inside Maven");
         install(MODULES.resolve("pom.xml"), "kvorum-parent", "pom");
-        installModules(MODULES, "kvorum-");
+        for (String group : List.of("", "core", "extensions", "tools", "testkit")) {
+            installModules(MODULES.resolve(group), "kvorum-");
+        }
         install(MODULES.resolve("testkit/archetypes/pom.xml"), "kvorum-archetypes", "pom");
         installModules(MODULES.resolve("testkit/archetypes"), "kvorum-archetype-");
         assumeTrue(has("kvorum-distribution"), "the server is not packaged");

@@ -1,7 +1,10 @@
 package io.kvorum.spi;
 
+import io.kvorum.spi.auth.AuthenticatorFactory;
 import io.kvorum.spi.client.ClientTransportFactory;
 import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.export.ExporterFactory;
+import io.kvorum.spi.interceptor.InterceptorFactory;
 import io.kvorum.spi.peer.PeerTransportFactory;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.wal.WalFactory;
@@ -45,6 +48,21 @@ public interface KvorumPlugin {
 
     /** Transports for clients; any number of them, chosen by {@code --client-transports}. */
     default List<ClientTransportFactory> clientTransportFactories() {
+        return List.of();
+    }
+
+    /** Interceptors; any number of them, selected by {@code --interceptors}. */
+    default List<InterceptorFactory> interceptorFactories() {
+        return List.of();
+    }
+
+    /** Authenticators; any number of them, selected by {@code --authenticators}. */
+    default List<AuthenticatorFactory> authenticatorFactories() {
+        return List.of();
+    }
+
+    /** Exporters; any number of them, selected by {@code --exporters}. */
+    default List<ExporterFactory> exporterFactories() {
         return List.of();
     }
 }

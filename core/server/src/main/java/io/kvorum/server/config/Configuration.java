@@ -4,8 +4,10 @@ import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.source.Origin;
 import io.kvorum.server.plugin.Part;
+import io.kvorum.server.plugin.Port;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,15 +33,33 @@ public final class Configuration {
      *
      * @param wal empty if the consensus algorithm keeps no log
      * @param peerTransport empty if there are no other members to talk to
+     * @param optional the interceptors, authenticators and exporters
      */
     public record ChosenParts(
             Part consensus,
             Optional<Part> wal,
             Part storage,
             Optional<Part> peerTransport,
-            List<Part> clientTransports) {
+            List<Part> clientTransports,
+            List<Part> optional) {
         public ChosenParts {
             clientTransports = List.copyOf(clientTransports);
+            optional = List.copyOf(optional);
+        }
+
+        /** The selected interceptors, authenticators or exporters, in order. */
+        public List<Part> of(Port port) {
+            return optional.stream().filter(part -> part.port() == port).toList();
+        }
+
+        /** All selected implementations. */
+        public List<Part> all() {
+            List<Part> all = new ArrayList<>(List.of(consensus, storage));
+            wal.ifPresent(all::add);
+            peerTransport.ifPresent(all::add);
+            all.addAll(clientTransports);
+            all.addAll(optional);
+            return all;
         }
     }
 

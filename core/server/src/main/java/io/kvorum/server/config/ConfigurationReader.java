@@ -15,6 +15,7 @@ import io.kvorum.server.config.source.InvisibleCharacters;
 import io.kvorum.server.config.source.Origin;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.PluginRegistry;
+import io.kvorum.spi.OptionalComponentFactory;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class ConfigurationReader {
         Optional<ChosenParts> parts = choice.choose();
         Map<Part, Config> partConfigs = new LinkedHashMap<>();
         if (parts.isPresent()) {
-            List<Part> chosen = listed(parts.get());
+            List<Part> chosen = parts.get().all();
             RoomForRequests room =
                     new RoomForRequests(values.get(MemberSettings.MAX_REQUEST_BYTES), given, effective, findings);
             chosen.forEach(part -> readPart(part, room, partConfigs));
@@ -181,14 +182,6 @@ final class ConfigurationReader {
         return key.defaultValue().map(key::format).orElse("");
     }
 
-    private static List<Part> listed(ChosenParts parts) {
-        List<Part> all = new ArrayList<>(List.of(parts.consensus(), parts.storage()));
-        parts.wal().ifPresent(all::add);
-        parts.peerTransport().ifPresent(all::add);
-        all.addAll(parts.clientTransports());
-        return all;
-    }
-
     private void readPart(Part part, RoomForRequests room, Map<Part, Config> partConfigs) {
         List<ConfigKey<?>> keys = part.factory().configKeys();
         Config.Builder builder = Config.builder(keys);
@@ -237,7 +230,8 @@ final class ConfigurationReader {
                     || owners.stream().anyMatch(owner -> chosen.contains(owner.part()));
             if (!used) {
                 Part owner = owners.get(0).part();
-                boolean useless = chosen.stream().noneMatch(part -> part.port() == owner.port());
+                boolean useless = !(owner.factory() instanceof OptionalComponentFactory)
+                        && chosen.stream().noneMatch(part -> part.port() == owner.port());
                 findings.refuse("--" + value.name() + " (" + value.origin() + ") belongs to the "
                         + owner.port().words() + " \"" + owner.name() + "\", "
                         + (useless

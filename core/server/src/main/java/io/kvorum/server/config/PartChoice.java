@@ -49,8 +49,11 @@ record PartChoice(
                 clients.add(client);
             }
         }
+        List<Part> optional = new OptionalComponents(registry, values, given, findings).select();
         boolean complete = consensus != null && wal.isPresent() == keepsLog && storage != null && !clients.isEmpty();
-        return complete ? Optional.of(new ChosenParts(consensus, wal, storage, peers, clients)) : Optional.empty();
+        return complete
+                ? Optional.of(new ChosenParts(consensus, wal, storage, peers, clients, optional))
+                : Optional.empty();
     }
 
     /**

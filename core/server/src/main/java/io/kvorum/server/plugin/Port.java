@@ -12,7 +12,10 @@ public enum Port {
     STORAGE("storage", "storage", "storage backend", KvorumPlugin::storageFactories),
     PEER_TRANSPORT("peer-transport", "peer-transport", "peer transport", KvorumPlugin::peerTransportFactories),
     CLIENT_TRANSPORT(
-            "client-transports", "client-transport", "client transport", KvorumPlugin::clientTransportFactories);
+            "client-transports", "client-transport", "client transport", KvorumPlugin::clientTransportFactories),
+    INTERCEPTOR("interceptors", "interceptor", "interceptor", KvorumPlugin::interceptorFactories),
+    AUTHENTICATOR("authenticators", "authenticator", "authenticator", KvorumPlugin::authenticatorFactories),
+    EXPORTER("exporters", "exporter", "exporter", KvorumPlugin::exporterFactories);
 
     private final String flag;
     private final String prefix;

@@ -23,6 +23,11 @@ public final class PartSettings {
             ConfigKey.text("peer-transport", "grpc", "Transport between members; a single member can use \"none\".");
     public static final ConfigKey<String> CLIENT_TRANSPORTS =
             ConfigKey.text("client-transports", "grpc,http", "Client transports, comma-separated.");
+    public static final ConfigKey<String> INTERCEPTORS =
+            ConfigKey.text("interceptors", "", "Interceptors, comma-separated. The first one sees a call first.");
+    public static final ConfigKey<String> AUTHENTICATORS =
+            ConfigKey.text("authenticators", "", "Authenticators, comma-separated, in the order in which they are tried.");
+    public static final ConfigKey<String> EXPORTERS = ConfigKey.text("exporters", "", "Exporters, comma-separated.");
     public static final ConfigKey<String> PLUGIN_DIR = ConfigKey.text(
             "plugin-dir",
             "",
@@ -71,6 +76,9 @@ public final class PartSettings {
                 Setting.active(PARTS, STORAGE),
                 Setting.active(PARTS, PEER_TRANSPORT),
                 Setting.active(PARTS, CLIENT_TRANSPORTS),
+                Setting.active(PARTS, INTERCEPTORS),
+                Setting.active(PARTS, AUTHENTICATORS),
+                Setting.active(PARTS, EXPORTERS),
                 Setting.active(PARTS, PLUGIN_DIR),
                 Setting.active(PARTS, ROW_CACHE_BYTES),
                 Setting.active(PARTS, INDEX_CHECKPOINT_BYTES),

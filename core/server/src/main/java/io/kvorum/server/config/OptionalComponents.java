@@ -1,0 +1,71 @@
+package io.kvorum.server.config;
+
+import io.kvorum.server.config.setting.PartSettings;
+import io.kvorum.server.config.source.Findings;
+import io.kvorum.server.config.source.Given;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.server.plugin.PluginRegistry;
+import io.kvorum.server.plugin.Port;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.OptionalComponentFactory;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Selects the interceptors, authenticators and exporters: those that enable themselves, then those that a list names. */
+record OptionalComponents(PluginRegistry registry, Config values, Map<String, Given> given, Findings findings) {
+    List<Part> select() {
+        List<Part> selected = new ArrayList<>(select(Port.INTERCEPTOR, PartSettings.INTERCEPTORS));
+        selected.addAll(select(Port.AUTHENTICATOR, PartSettings.AUTHENTICATORS));
+        selected.addAll(select(Port.EXPORTER, PartSettings.EXPORTERS));
+        return selected;
+    }
+
+    private List<Part> select(Port port, ConfigKey<String> list) {
+        List<Part> named = named(port, list);
+        List<Part> selected = new ArrayList<>();
+        for (Part part : registry.parts(port)) {
+            if (!named.contains(part) && enablesItself(part)) {
+                selected.add(part);
+            }
+        }
+        selected.addAll(named);
+        return selected;
+    }
+
+    private List<Part> named(Port port, ConfigKey<String> list) {
+        List<Part> named = new ArrayList<>();
+        for (String name : values.get(list).split(",")) {
+            if (name.isBlank()) {
+                continue;
+            }
+            try {
+                Part part = registry.choose(port, name.strip());
+                if (named.contains(part)) {
+                    findings.refuse("--" + list.name() + " names \"" + part.name() + "\" twice; remove one of them");
+                } else {
+                    named.add(part);
+                }
+            } catch (ComponentException unknown) {
+                findings.refuse(unknown.getMessage());
+            }
+        }
+        return named;
+    }
+
+    private boolean enablesItself(Part part) {
+        return part.call(() -> ((OptionalComponentFactory<?, ?>) part.factory()).enablesItself(key -> isSet(part, key)));
+    }
+
+    private boolean isSet(Part part, ConfigKey<?> key) {
+        Given value = given.get(part.settingName(key));
+        try {
+            return value != null && !key.defaultValue().equals(Optional.of(key.parse(value.text())));
+        } catch (IllegalArgumentException invalid) {
+            return true; // The error is reported when the component's settings are read.
+        }
+    }
+}

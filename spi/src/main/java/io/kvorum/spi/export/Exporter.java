@@ -1,0 +1,4 @@
+package io.kvorum.spi.export;
+
+/** Receives committed entries in order. */
+public interface Exporter {}

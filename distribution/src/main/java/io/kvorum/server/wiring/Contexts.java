@@ -4,7 +4,6 @@ import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.directory.NewerData;
 import io.kvorum.server.plugin.Misfit;
-import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
@@ -20,7 +19,6 @@ import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalOpener;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -123,15 +121,6 @@ final class Contexts {
 
     /** What a person can do about it, if it is a known kind of failure. */
     static Optional<String> sentence(Throwable failure, ChosenParts parts) {
-        return DamagedFiles.sentence(failure).or(() -> Misfit.sentence(failure, all(parts)));
-    }
-
-    private static List<Part> all(ChosenParts parts) {
-        List<Part> all = new ArrayList<>(parts.clientTransports());
-        all.add(parts.consensus());
-        all.add(parts.storage());
-        parts.wal().ifPresent(all::add);
-        parts.peerTransport().ifPresent(all::add);
-        return all;
+        return DamagedFiles.sentence(failure).or(() -> Misfit.sentence(failure, parts.all()));
     }
 }

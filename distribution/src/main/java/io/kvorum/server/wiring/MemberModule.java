@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What every member is made of: one method for each thing, whose arguments are what it needs. A thing is made when somebody asks
- * for it first, and once; so the order of a start is the one in which {@link Node} and {@link Restoration} ask.
+ * for it first, and once; so the order of a start is the one in which {@link Startup} and {@link Restoration} ask.
  *
  * <p>A second module has what they do not have alike: the runtime, and the member's {@link Birth}.
  */

@@ -82,7 +82,7 @@ public final class Restoration {
             Birth birth = injector.getInstance(Birth.class);
             Membership founders = ((Bootstrap.New) birth.bootstrap()).membership();
             fill(injector.getInstance(StorageBackend.class), founders, member);
-            Node.startConsensus(injector);
+            ConsensusStartup.run(injector);
             DataDirectory directory = injector.getInstance(DataDirectory.class);
             awaitLog(
                     directory,

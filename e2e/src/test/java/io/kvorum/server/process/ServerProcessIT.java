@@ -22,6 +22,9 @@ final class ServerProcessIT {
         try (ServerProcess server = ServerProcess.in(directory).start()) {
             assertThat(server.stop()).isEqualTo(143);
             assertThat(server.log()).contains("ready to serve client requests").contains("closed the member");
+            assertThat(server.log().lines().filter(line -> line.contains("using plug-in")))
+                    .anyMatch(line -> line.matches(".*consensus.*raft.*kvorum-consensus-raft-.*\\.jar.*"))
+                    .anyMatch(line -> line.matches(".*client-transport.*http.*kvorum-transport-http-.*\\.jar.*"));
         }
     }
 

@@ -55,7 +55,7 @@ public record Part(Port port, ComponentFactory<?, ?> factory, String plugin) {
     }
 
     /** The plug-in as an operator knows it: its name, and the jar that it lies in, whose name mostly has a version. */
-    String origin() {
+    public String origin() {
         Class<?> type = factory.getClass();
         String jar = JarOf.name(type);
         String version = type.getPackage().getImplementationVersion();

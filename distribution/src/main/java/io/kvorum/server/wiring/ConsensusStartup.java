@@ -1,0 +1,84 @@
+package io.kvorum.server.wiring;
+
+import com.google.inject.Injector;
+import io.kvorum.engine.Engine;
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.Configuration.ChosenParts;
+import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
+import io.kvorum.spi.consensus.Consensus;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.storage.StorageBackend;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Starts consensus and the engine, and registers their shutdown order. Shared by a serving member and a restore. */
+final class ConsensusStartup {
+    private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(7);
+    private static final Duration STORAGE_CLOSE_LIMIT = Duration.ofSeconds(30);
+
+    private ConsensusStartup() {}
+
+    static void run(Injector injector) {
+        Engine engine = injector.getInstance(Engine.class);
+        StorageBackend storage = injector.getInstance(StorageBackend.class);
+        ThreadedNodeRuntime runtime = injector.getInstance(ThreadedNodeRuntime.class);
+        ChosenParts parts = injector.getInstance(Configuration.class).parts();
+        OpenResources resources = injector.getInstance(OpenResources.class);
+        resources.opened(
+                "storage " + parts.storage().name(), STORAGE_CLOSE_LIMIT, () -> closeOnItsLane(engine, storage));
+        resources.opened("lanes", runtime::settle);
+        Consensus consensus =
+                resources.opened("consensus " + parts.consensus().name(), injector.getInstance(Consensus.class));
+        resources.opened("engine", engine::close);
+        resources.opened("leadership", () -> handOver(injector, engine, runtime));
+        parts.consensus().run(() -> engine.start(consensus));
+    }
+
+    private static void handOver(Injector injector, Engine engine, ThreadedNodeRuntime runtime) throws Exception {
+        if (runtime.halted().toCompletableFuture().isDone()) {
+            return; // The lanes have stopped, so leadership cannot be transferred.
+        }
+        CompletableFuture<Membership> membership = new CompletableFuture<>();
+        boolean offered = engine.machine()
+                .lane()
+                .offer(() -> membership.complete(engine.machine().applied().membership()));
+        if (offered) {
+            new Handover(
+                            injector.getInstance(NodeIdentity.class).memberId(),
+                            injector.getInstance(Consensus.class),
+                            injector.getInstance(PeerTransport.class),
+                            membership.get(HANDOVER_LIMIT.toSeconds(), TimeUnit.SECONDS),
+                            HANDOVER_LIMIT)
+                    .run();
+        }
+    }
+
+    /** Only the apply lane writes to the storage. After a halt that lane has stopped, so this thread closes the storage. */
+    private static void closeOnItsLane(Engine engine, StorageBackend storage) throws Exception {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        boolean offered = engine.machine().lane().offer(() -> {
+            try {
+                flushAndClose(storage);
+                done.complete(null);
+            } catch (RuntimeException failure) {
+                done.completeExceptionally(failure);
+            }
+        });
+        if (offered) {
+            done.get();
+        } else {
+            storage.close();
+        }
+    }
+
+    /** Flushed entries need not be replayed at the next start. */
+    private static void flushAndClose(StorageBackend storage) {
+        try (storage) {
+            storage.flush().toCompletableFuture().join();
+        }
+    }
+}

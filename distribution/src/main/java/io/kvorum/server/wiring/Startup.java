@@ -1,0 +1,164 @@
+package io.kvorum.server.wiring;
+
+import com.google.inject.Injector;
+import io.kvorum.api.rpc.Services;
+import io.kvorum.engine.Engine;
+import io.kvorum.server.bootstrap.Birth;
+import io.kvorum.server.clients.ClientPort;
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.Release;
+import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.spi.consensus.Consensus;
+import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.storage.StorageBackend;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The steps that start a serving member. Guice creates an object when a step first requests it, and {@link OpenResources} closes the
+ * objects in reverse order, so this list also defines the shutdown order.
+ */
+final class Startup {
+    private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
+    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(7);
+
+    private record Step(String name, Runnable action) {}
+
+    private final Injector injector;
+    private final Configuration configuration;
+    private final Consumer<BooleanSupplier> warmUp;
+
+    Startup(Injector injector, Consumer<BooleanSupplier> warmUp) {
+        this.injector = injector;
+        this.configuration = injector.getInstance(Configuration.class);
+        this.warmUp = warmUp;
+    }
+
+    private List<Step> steps() {
+        return List.of(
+                new Step("log the plug-ins", this::logPlugins),
+                // Steps that can reject a setting come before any peer is contacted or any data is written (C74).
+                new Step("open the audit log", () -> get(Audit.class)),
+                new Step("start tracing", () -> get(Tracing.class)),
+                new Step("bind the client ports", () -> get(ClientPort.class)),
+                new Step("reserve the peer ports", () -> get(PeerPortHold.class)),
+                new Step("determine the member's identity", () -> get(NodeIdentity.class)),
+                new Step("load the state", () -> get(Engine.class)),
+                new Step("register the metrics", this::registerMetrics),
+                new Step("start consensus", () -> ConsensusStartup.run(injector)),
+                // Consensus has registered its channels by now, so no peer message is lost.
+                new Step("listen for peers", this::listenForPeers),
+                new Step("serve health and metrics", () -> get(ClientPort.class).beginMonitoring(get(Services.class))),
+                new Step("wait until ready", this::awaitReady),
+                new Step("record the start", this::recordStart),
+                new Step("warm up", this::warmUpAfterRestart),
+                new Step("serve clients", this::serveClients));
+    }
+
+    /** Blocks until the member serves clients. After a failure, the caller closes the resources. */
+    void run() {
+        for (Step step : steps()) {
+            LOG.debug("startup step: {}", step.name());
+            step.action().run();
+        }
+    }
+
+    private <T> T get(Class<T> type) {
+        return injector.getInstance(type);
+    }
+
+    private void logPlugins() {
+        for (Part part : configuration.parts().all()) {
+            LOG.atInfo()
+                    .addKeyValue(part.port().prefix(), part.name())
+                    .addKeyValue("plug-in", part.origin())
+                    .log("using plug-in");
+        }
+    }
+
+    private void registerMetrics() {
+        MemberMetrics.register(get(ThreadedNodeRuntime.class).metrics(), configuration, get(StorageBackend.class));
+    }
+
+    private void listenForPeers() {
+        get(PeerPortHold.class).close();
+        PeerTransport peers = get(PeerTransport.class);
+        try {
+            configuration.parts().peerTransport().ifPresentOrElse(part -> part.run(peers::start), peers::start);
+        } catch (ComponentException failure) {
+            throw new ComponentException(
+                    "cannot listen for peers on --" + MemberSettings.LISTEN_PEER_URLS.name() + "="
+                            + configuration.get(MemberSettings.LISTEN_PEER_URLS) + ": " + failure.getMessage(),
+                    failure);
+        }
+    }
+
+    private void awaitReady() {
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        get(Engine.class).ready().whenComplete((ignored, failure) -> {
+            if (failure == null) {
+                ready.complete(null);
+            } else {
+                ready.completeExceptionally(failure);
+            }
+        });
+        get(ThreadedNodeRuntime.class).halted().thenAccept(halt -> {
+            if (!Removal.isReasonOf(halt)) {
+                ready.completeExceptionally(
+                        new IllegalStateException(halt.reason(), halt.cause().orElse(null)));
+            } else if (ready.completeExceptionally(new RemovedMemberException())) {
+                Removal.log();
+            }
+        });
+        try {
+            ready.get();
+        } catch (ExecutionException failure) {
+            throw Contexts.asComponentException("the member cannot start", failure.getCause(), configuration);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while starting", interrupted);
+        }
+    }
+
+    private void recordStart() {
+        if (get(StorageBackend.class).limits().durable()) {
+            DataDirectory directory = get(DataDirectory.class);
+            directory.reach(NodeIdentity.Stage.STARTED);
+            directory.noteRelease(Release.own());
+        }
+    }
+
+    private void warmUpAfterRestart() {
+        if (get(Birth.class).bootstrap() instanceof Bootstrap.Restart) {
+            Consensus consensus = get(Consensus.class);
+            warmUp.accept(() -> anotherLeads(consensus.status()));
+        }
+    }
+
+    private static boolean anotherLeads(ConsensusStatus status) {
+        return status.leader().isPresent() && status.role() != ConsensusStatus.Role.LEADER;
+    }
+
+    private void serveClients() {
+        ClientPort clients = get(ClientPort.class);
+        CompletableFuture<?> halted = get(ThreadedNodeRuntime.class).halted().toCompletableFuture();
+        clients.serve(get(Services.class));
+        // A halted member never responds to its pending calls, so their connections are closed without a wait.
+        get(OpenResources.class)
+                .opened("client calls", () -> clients.drain(halted.isDone() ? Duration.ZERO : DRAIN_LIMIT));
+    }
+}

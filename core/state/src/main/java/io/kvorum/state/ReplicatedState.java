@@ -34,6 +34,8 @@ import io.kvorum.state.v2.KeysV2Part;
 import io.kvorum.state.v2.auth.AuthV2Part;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -248,6 +250,26 @@ public final class ReplicatedState {
                 users.newest(),
                 keys.compactRevision(),
                 keys.finishedCompactRevision());
+    }
+
+    /**
+     * Hashes a frozen state with algorithm {@link RowHash#VERSION}: the key history in the upper 32 bits, the other compared rows in the
+     * lower. Any thread; blocks for the disk.
+     *
+     * @param revision the current revision when the state was frozen
+     * @return empty if the history has been compacted since
+     */
+    public OptionalLong hash(FrozenState frozen, long revision) {
+        OptionalInt history = keys.hash(revision, frozen.compactRevision());
+        return history.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of((long) history.getAsInt() << Integer.SIZE
+                        | Integer.toUnsignedLong(RowHash.ofComparedRows(frozen.rows(), parts)));
+    }
+
+    /** The latest time of any applied command, in milliseconds since 1970; 0 before the first. */
+    public long wallMilliseconds() {
+        return applied.wallMilliseconds();
     }
 
     /** The last applied entry, and the members after it. */

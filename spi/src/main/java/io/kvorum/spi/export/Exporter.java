@@ -1,4 +1,67 @@
 package io.kvorum.spi.export;
 
-/** Receives committed entries in order. */
-public interface Exporter {}
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Receives committed entries in order, while its member is the leader.
+ *
+ * <p>A session consists of {@link #start}, then either {@link #resume} or {@link #snapshot}, then any number of calls to {@link #export}
+ * and {@link #snapshot}, then {@link #flush} unless the session has failed, and finally {@link #stop}. These methods run one at a time on
+ * the exporter's own lane, and may block. If one throws an exception, the server logs it, calls {@code stop}, and starts a new session
+ * after a backoff.
+ */
+public interface Exporter extends AutoCloseable {
+    /**
+     * Starts a session, and returns the positions after which the exporter can continue, in order of preference. The server picks the
+     * first one that is in its retained history and calls {@link #resume}. If there is none, it calls {@link #snapshot}.
+     *
+     * <p>Most exporters return {@code session.acknowledged().stream().toList()}. One that stores positions in its destination returns
+     * those instead: several if the destination holds several histories, such as that of a cluster and that of its restored copy.
+     */
+    List<ExportPosition> start(ExportSession session) throws IOException;
+
+    /** The session continues without a gap after {@code position}, which is one of those that {@link #start} returned. */
+    default void resume(ExportPosition position) throws IOException {}
+
+    /**
+     * Receives the whole state at one position. The next entry follows that position.
+     *
+     * <p>The exporter must close the snapshot (EXP-5). It may do so later and from another thread, so that entries keep arriving while it
+     * stores a large snapshot.
+     */
+    void snapshot(ExportSnapshot snapshot) throws IOException;
+
+    /**
+     * Receives the next entries.
+     *
+     * @param entries not empty, with consecutive indexes; a few MiB at most, unless a single entry is larger. Immutable, so the exporter
+     *     may keep them
+     */
+    void export(List<ExportedEntry> entries) throws IOException;
+
+    /**
+     * How long the server collects entries after one call to {@link #export} starts before it makes the next. A full batch does not wait.
+     * Read once.
+     */
+    default Duration batchInterval() {
+        return Duration.ofMillis(10);
+    }
+
+    /**
+     * Stores and acknowledges everything that was delivered (EXP-2). Called when the member stops or loses its leadership. A stopping
+     * member waits only for a limited time.
+     */
+    default void flush() throws IOException {}
+
+    /** Ends the session and releases its resources. Called once after each call to {@link #start}, even one that failed. */
+    default void stop() throws IOException {}
+
+    /**
+     * Releases the exporter's resources when the member stops. Called once, on the stopping thread, possibly while another method is
+     * still blocked on the exporter's lane. Must not wait for that method.
+     */
+    @Override
+    default void close() {}
+}

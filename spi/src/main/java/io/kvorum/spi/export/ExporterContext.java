@@ -1,4 +1,16 @@
 package io.kvorum.spi.export;
 
-/** What the server provides to an exporter. */
-public interface ExporterContext {}
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.runtime.NodeRuntime;
+
+/** What the server provides to an exporter. Safe for any thread. */
+public interface ExporterContext {
+    /** The clock, lanes and metrics. A task that throws an exception on a lane stops the member: use {@link ExportSession#fail}. */
+    NodeRuntime runtime();
+
+    /** The cluster's ID. A restored cluster may have the same ID as the original; an {@link ExportPosition} tells them apart. */
+    long clusterId();
+
+    /** This member's ID. */
+    MemberId memberId();
+}

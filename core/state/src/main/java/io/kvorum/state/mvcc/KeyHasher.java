@@ -67,6 +67,11 @@ final class KeyHasher {
         }
     }
 
+    OptionalInt hash(long revision, long compactRevision) {
+        OptionalInt hash = tryCompute(revision, compactRevision, store.epoch().await());
+        return store.compactRevision() == compactRevision ? hash : OptionalInt.empty();
+    }
+
     void remember(Compaction compaction) {
         for (Compaction.Point point : compaction.takeUnhashed(store.compactRevision())) {
             OptionalInt hash =

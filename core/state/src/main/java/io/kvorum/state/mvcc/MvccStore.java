@@ -26,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
@@ -325,6 +326,11 @@ public final class MvccStore implements History {
      */
     public KeyHash hash(long revision) {
         return hasher.hash(revision);
+    }
+
+    /** The same for a known compaction revision; empty if that is no longer the current one, or the rows are being replaced. */
+    public OptionalInt hash(long revision, long compactedAt) {
+        return hasher.hash(revision, compactedAt);
     }
 
     /**

@@ -22,8 +22,8 @@ final class H2specIT {
     Path directory;
 
     @Test
-    void theBuiltInStackPassesEverything() {
-        expectFailures(List.of());
+    void theDirectStackPassesEverything() {
+        expectFailures(List.of(), "--client-transports=grpc-direct,http");
     }
 
     @Test
@@ -33,7 +33,7 @@ final class H2specIT {
                         // Netty resets the stream where h2spec expects a connection error.
                         "closed: Sends a HEADERS frame",
                         "Sends stream identifier that is numerically smaller than previous"),
-                "--grpc-reflection");
+                "--client-transports=grpc,http");
     }
 
     private void expectFailures(List<String> expected, String... flags) {

@@ -26,10 +26,11 @@ final class UnreadResponsesIT {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "--grpc-reflection={0}")
-    @ValueSource(booleans = {false, true})
-    void theServerSurvivesAndGetsItsMemoryBack(boolean reflection) throws Exception {
-        try (ServerProcess server = ServerProcess.in(directory, "--grpc-reflection=" + reflection, "--bcrypt-cost=4")
+    @ParameterizedTest
+    @ValueSource(strings = {"grpc", "grpc-direct"})
+    void theServerSurvivesAndGetsItsMemoryBack(String transport) throws Exception {
+        try (ServerProcess server = ServerProcess.in(
+                        directory, "--client-transports=" + transport + ",http", "--bcrypt-cost=4")
                 .variable("KVORUM_JAVA_OPTS", "-Xmx128m")
                 .start()) {
             String api = server.endpoint() + "/v3/";

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The parts with which the servers of these tests run instead of the default ones: {@code -Dkvorum.testing.storage=NAME}, and the same
- * with {@code wal} and {@code consensus}. A server whose flags choose or configure one of these parts keeps its own, as its test is about
- * that part.
+ * with {@code wal}, {@code consensus} and {@code client-transports}. A server whose flags choose or configure one of these parts keeps its
+ * own, as its test is about that part.
  */
 public final class ChosenParts {
     private static final List<String> PORTS = List.of("storage", "wal", "consensus");
@@ -54,6 +54,9 @@ public final class ChosenParts {
                         "KVORUM_CONSENSUS_JOURNAL_TABLE_PREFIX",
                         "t" + Integer.toHexString(cluster.toAbsolutePath().hashCode()));
             }
+        }
+        if (flags.stream().noneMatch(flag -> flag.startsWith("--client-transports"))) {
+            chosen("client-transports").ifPresent(names -> variables.put("KVORUM_CLIENT_TRANSPORTS", names));
         }
         return variables;
     }

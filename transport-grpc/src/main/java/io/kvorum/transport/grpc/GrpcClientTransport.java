@@ -28,13 +28,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client transport {@code grpc}. The sockets belong to the listener that all transports share; connections that are known to
- * speak HTTP/2 go to {@link GrpcConnections}, or to gRPC's own server if reflection is on, which only that one has.
+ * The client transports {@code grpc} and {@code grpc-direct}. The sockets belong to the listener that all transports share; connections
+ * that are known to speak HTTP/2 go to grpc-java's server or to {@link GrpcConnections}.
  */
 final class GrpcClientTransport implements ClientTransport {
     /** Room for a large request on a connection without waiting for the client's round trips. */
     private static final int WINDOW_BYTES = 2 * 1024 * 1024;
 
+    private final Http2Stack stack;
     private final GrpcSettings settings;
     private final ClientListener listener;
     private final CallEnvironment environment;
@@ -43,7 +44,13 @@ final class GrpcClientTransport implements ClientTransport {
     private @Nullable Server server;
     private @Nullable GrpcConnections connections;
 
-    GrpcClientTransport(GrpcSettings settings, ClientListener listener, NodeRuntime runtime, int messageBytesMax) {
+    GrpcClientTransport(
+            Http2Stack stack,
+            GrpcSettings settings,
+            ClientListener listener,
+            NodeRuntime runtime,
+            int messageBytesMax) {
+        this.stack = stack;
         this.settings = settings;
         this.listener = listener;
         this.environment = CallEnvironment.of(
@@ -72,7 +79,7 @@ final class GrpcClientTransport implements ClientTransport {
                 .<BooleanSupplier>map(node -> node::isLearner)
                 .orElse(() -> false));
         List<ServedMethod<?, ?>> methods = new ServerMethods(environment).of(services, health);
-        if (settings.reflection()) {
+        if (stack == Http2Stack.GRPC_JAVA) {
             server = startLibrary(methods);
         } else {
             connections = new GrpcConnections(methods, listener.httpRequests(), rules());
@@ -126,7 +133,10 @@ final class GrpcClientTransport implements ClientTransport {
             builder.addService(definition);
             known.put(definition.getServiceDescriptor().getName(), definition);
         });
-        builder.addService(ServerInterceptors.intercept(ProtoReflectionServiceV1.newInstance(), new ReflectionLimit()));
+        if (settings.reflection()) {
+            builder.addService(
+                    ServerInterceptors.intercept(ProtoReflectionServiceV1.newInstance(), new ReflectionLimit()));
+        }
         return builder.fallbackHandlerRegistry(new UnknownMethods(known));
     }
 

@@ -1,5 +1,6 @@
 package io.kvorum.transport.grpc;
 
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.client.ClientTransport;
 import io.kvorum.spi.client.ClientTransportContext;
 import io.kvorum.spi.client.ClientTransportFactory;
@@ -8,11 +9,17 @@ import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.transport.netty.ClientListener;
 import java.util.List;
 
-/** Makes the client transport {@code grpc}. */
+/** Creates the client transport {@code grpc} or {@code grpc-direct}. Both have the same settings. */
 final class GrpcTransportFactory implements ClientTransportFactory {
+    private final Http2Stack stack;
+
+    GrpcTransportFactory(Http2Stack stack) {
+        this.stack = stack;
+    }
+
     @Override
     public String name() {
-        return "grpc";
+        return stack.transportName();
     }
 
     @Override
@@ -22,8 +29,18 @@ final class GrpcTransportFactory implements ClientTransportFactory {
 
     @Override
     public ClientTransport create(Config config, ClientTransportContext context) {
+        if (context.shared(Http2Stack.class, () -> stack) != stack) {
+            throw new ComponentException("--client-transports includes both grpc and grpc-direct, which serve the same"
+                    + " protocol; remove one of them");
+        }
+        GrpcSettings settings = GrpcSettings.of(config);
+        if (settings.reflection() && stack == Http2Stack.DIRECT) {
+            throw new ComponentException("the client transport grpc-direct does not support --grpc-reflection;"
+                    + " use grpc in --client-transports, or remove --grpc-reflection");
+        }
         return new GrpcClientTransport(
-                GrpcSettings.of(config),
+                stack,
+                settings,
                 ClientListener.of(context),
                 context.runtime(),
                 context.requestBytesMax() + ClientTransportContext.MESSAGE_OVERHEAD);

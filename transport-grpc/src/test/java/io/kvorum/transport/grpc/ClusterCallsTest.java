@@ -37,14 +37,25 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(Stack.class)
 class ClusterCallsTest {
     private static final long WAIT_SECONDS = 30;
 
-    private final TestNode node = TestNode.serving();
-    private final ManagedChannel channel = node.channel();
-    private final ClusterGrpc.ClusterBlockingStub cluster = ClusterGrpc.newBlockingStub(channel);
-    private final MaintenanceGrpc.MaintenanceBlockingStub maintenance = MaintenanceGrpc.newBlockingStub(channel);
+    private final TestNode node;
+    private final ManagedChannel channel;
+    private final ClusterGrpc.ClusterBlockingStub cluster;
+    private final MaintenanceGrpc.MaintenanceBlockingStub maintenance;
+
+    ClusterCallsTest(Stack stack) {
+        node = stack.serve();
+        channel = node.channel();
+        cluster = ClusterGrpc.newBlockingStub(channel);
+        maintenance = MaintenanceGrpc.newBlockingStub(channel);
+    }
 
     @AfterEach
     void close() {

@@ -8,7 +8,7 @@ import java.net.URI;
 class GrpcContractTest extends ClientTransportContract {
     @Override
     protected ClientTransportFactory factory() {
-        return new GrpcTransportFactory();
+        return Stack.GRPC_JAVA.factory();
     }
 
     @Override

@@ -35,14 +35,23 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(Stack.class)
 class StreamCallsTest {
     private static final WatchRequest CREATE = WatchRequest.newBuilder()
             .setCreateRequest(WatchCreateRequest.getDefaultInstance())
             .build();
 
-    private final TestNode node = TestNode.serving();
-    private final ManagedChannel channel = node.channel();
+    private final TestNode node;
+    private final ManagedChannel channel;
+
+    StreamCallsTest(Stack stack) {
+        node = stack.serve();
+        channel = node.channel();
+    }
 
     /** The client's end of a call: messages as they come, and the status in the end. */
     private static final class Answers<A> extends ClientCall.Listener<A> {

@@ -36,18 +36,14 @@ public final class TestNode implements AutoCloseable {
     private final FixedClientContext context;
     private final List<ManagedChannel> channels = new ArrayList<>();
 
-    public TestNode() {
-        this(Config.defaults(GrpcSettings.KEYS), List.of("http://127.0.0.1:0"));
+    public TestNode(Stack stack) {
+        this(stack, Config.defaults(GrpcSettings.KEYS), List.of("http://127.0.0.1:0"));
     }
 
-    public TestNode(Config config, List<String> urls) {
+    public TestNode(Stack stack, Config config, List<String> urls) {
         context = new FixedClientContext(
                 runtime, urls.stream().map(Endpoint::plain).toList(), REQUEST_BYTES_MAX);
-        transport = new GrpcTransportFactory().create(config, context);
-    }
-
-    public static TestNode serving() {
-        return new TestNode().serve();
+        transport = stack.factory().create(config, context);
     }
 
     public TestNode serve() {

@@ -36,13 +36,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(Stack.class)
 class UnaryCallsTest {
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
-    private final TestNode node = TestNode.serving();
-    private final KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(node.channel());
+    private final Stack stack;
+    private final TestNode node;
+    private final KVGrpc.KVBlockingStub kv;
+
+    UnaryCallsTest(Stack stack) {
+        this.stack = stack;
+        node = stack.serve();
+        kv = KVGrpc.newBlockingStub(node.channel());
+    }
 
     @AfterEach
     void close() {
@@ -227,7 +238,7 @@ class UnaryCallsTest {
         Config extensive = Config.builder(GrpcSettings.KEYS)
                 .parse(GrpcSettings.METRICS, "extensive")
                 .build();
-        try (TestNode timed = new TestNode(extensive, List.of("http://127.0.0.1:0")).serve()) {
+        try (TestNode timed = new TestNode(stack, extensive, List.of("http://127.0.0.1:0")).serve()) {
             KVGrpc.newBlockingStub(timed.channel()).put(PUT);
             assertThat(timed.metrics().count("grpc_server_handling_seconds", labels))
                     .isEqualTo(1);

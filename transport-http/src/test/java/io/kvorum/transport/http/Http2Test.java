@@ -54,13 +54,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** H2: over TLS, one connection of HTTP/2 carries calls of gRPC and everything else. */
 @ParameterizedClass
-@ValueSource(booleans = {false, true})
+@ValueSource(strings = {"grpc", "grpc-direct"})
 class Http2Test {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
 
-    /** With it, gRPC's own server reads the frames. */
     @Parameter
-    private boolean reflection;
+    private String transport;
 
     @TempDir
     private Path directory;
@@ -85,7 +84,7 @@ class Http2Test {
         Config config = Config.builder(HttpSettings.KEYS)
                 .set(HttpSettings.HOST_WHITELIST, "known.example")
                 .build();
-        node = new TestNode(config, reflection, List.of(endpoint), "grpc", "http");
+        node = new TestNode(config, List.of(endpoint), transport, "http");
         Services services = node.services
                 .builder()
                 .add(NodeHealth.class, node.health)

@@ -10,7 +10,6 @@ import io.kvorum.spi.client.ClientTransport;
 import io.kvorum.spi.client.ClientTransportFactory;
 import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.config.Config;
-import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.tck.ThreadedRuntime;
 import io.kvorum.tck.client.FixedClientContext;
@@ -54,27 +53,13 @@ final class TestNode implements AutoCloseable {
     }
 
     TestNode(Config httpConfig, List<Endpoint> endpoints, String... names) {
-        this(httpConfig, false, endpoints, names);
-    }
-
-    TestNode(Config httpConfig, boolean reflection, List<Endpoint> endpoints, String... names) {
         context = new FixedClientContext(runtime, endpoints, REQUEST_BYTES_MAX);
         for (String name : names) {
             ClientTransportFactory factory = factory(name);
-            Config config = name.equals("http") ? httpConfig : grpcConfig(factory, reflection);
+            Config config = name.equals("http") ? httpConfig : Config.defaults(factory.configKeys());
             transports.add(factory.create(config, context));
         }
         transports.forEach(ClientTransport::bind);
-    }
-
-    private static Config grpcConfig(ClientTransportFactory factory, boolean reflection) {
-        ConfigKey<?> key = factory.configKeys().stream()
-                .filter(candidate -> candidate.name().endsWith("reflection"))
-                .findFirst()
-                .orElseThrow();
-        return Config.builder(factory.configKeys())
-                .parse(key, String.valueOf(reflection))
-                .build();
     }
 
     /** Serves HTTP alone, with default settings. */

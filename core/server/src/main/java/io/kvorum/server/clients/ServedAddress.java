@@ -26,10 +26,16 @@ public record ServedAddress(String url, String traffic) {
                 .filter(endpoint -> isBoundAs(endpoint.url(), url))
                 .toList();
         Stream<String> spoken = transports.stream()
+                .map(ServedAddress::protocolOf)
                 .filter(name -> here.isEmpty()
                         || !isKindOfTraffic(name)
                         || here.stream().anyMatch(e -> wants(e, name)));
         return new ServedAddress(url, spoken.sorted().collect(Collectors.joining("+")));
+    }
+
+    /** A transport is named after its protocol, except for the second implementation of gRPC. */
+    static String protocolOf(String transport) {
+        return transport.equals("grpc-direct") ? "grpc" : transport;
     }
 
     /** Port 0 has become the one that was picked. */

@@ -24,6 +24,7 @@ import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.config.Config;
 import io.kvorum.tck.client.ScriptedServices;
 import io.kvorum.transport.grpc.GrpcSettings;
+import io.kvorum.transport.grpc.Stack;
 import io.kvorum.transport.grpc.TestNode;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +39,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(Stack.class)
 class ConnectionsTest {
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
@@ -47,9 +52,15 @@ class ConnectionsTest {
     private static final byte[] SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
     private static final byte[] PING = {0, 0, 8, 6, 0, 0, 0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8};
 
+    private final Stack stack;
+
+    ConnectionsTest(Stack stack) {
+        this.stack = stack;
+    }
+
     @Test
     void r394_connectionsWaitUntilTheNodeServes() throws Exception {
-        try (TestNode node = new TestNode()) {
+        try (TestNode node = new TestNode(stack)) {
             node.transport.bind();
             Future<PutResponse> early =
                     KVGrpc.newFutureStub(node.channel()).withWaitForReady().put(PUT);
@@ -67,7 +78,7 @@ class ConnectionsTest {
 
     @Test
     void halfAPrefaceWaitsForTheOtherHalf() throws Exception {
-        try (TestNode node = TestNode.serving();
+        try (TestNode node = stack.serve();
                 Socket raw = node.socket()) {
             raw.getOutputStream().write(PREFACE, 0, 5);
             KVGrpc.newBlockingStub(node.channel()).put(PUT);
@@ -79,7 +90,7 @@ class ConnectionsTest {
 
     @Test
     void r391_aClientThatPingsTooOftenIsSentAway() throws Exception {
-        try (TestNode node = TestNode.serving();
+        try (TestNode node = stack.serve();
                 Socket raw = node.socket()) {
             // In one piece: what the server had not read when it closes would reset the connection, and its last words
             // be lost
@@ -99,7 +110,7 @@ class ConnectionsTest {
         Config lenient = Config.builder(GrpcSettings.KEYS)
                 .parse(GrpcSettings.KEEPALIVE_MIN_TIME, "0s")
                 .build();
-        try (TestNode node = new TestNode(lenient, List.of("http://localhost:0")).serve();
+        try (TestNode node = new TestNode(stack, lenient, List.of("http://localhost:0")).serve();
                 Socket raw = node.socket()) {
             OutputStream out = raw.getOutputStream();
             out.write(PREFACE);
@@ -120,7 +131,7 @@ class ConnectionsTest {
 
     @Test
     void r392_theHealthServiceKnowsTheServerAndNothingElse() {
-        try (TestNode node = TestNode.serving()) {
+        try (TestNode node = stack.serve()) {
             HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(node.channel());
             assertThat(health.check(HealthCheckRequest.getDefaultInstance()).getStatus())
                     .isEqualTo(ServingStatus.SERVING);
@@ -138,7 +149,7 @@ class ConnectionsTest {
 
     @Test
     void r284_aLearnerRefusesToBeAskedForItsHealth() {
-        try (TestNode node = TestNode.serving()) {
+        try (TestNode node = stack.serve()) {
             node.health.setLearner(true);
             HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(node.channel());
             assertThatThrownBy(() -> health.check(HealthCheckRequest.getDefaultInstance()))
@@ -156,10 +167,10 @@ class ConnectionsTest {
         Config on = Config.builder(GrpcSettings.KEYS)
                 .parse(GrpcSettings.REFLECTION, "true")
                 .build();
-        try (TestNode node = new TestNode(on, List.of("http://127.0.0.1:0")).serve()) {
+        try (TestNode node = new TestNode(Stack.GRPC_JAVA, on, List.of("http://127.0.0.1:0")).serve()) {
             assertThat(reflection(node.channel()).get(30, TimeUnit.SECONDS)).contains("etcdserverpb.KV");
         }
-        try (TestNode node = TestNode.serving()) {
+        try (TestNode node = stack.serve()) {
             assertThat(reflection(node.channel()).handle((text, failure) -> failure.getMessage()))
                     .succeedsWithin(Duration.ofSeconds(30))
                     .isEqualTo("UNIMPLEMENTED: unknown service grpc.reflection.v1.ServerReflection");
@@ -168,7 +179,7 @@ class ConnectionsTest {
 
     @Test
     void aStopTakesNoNewCallsAndWaitsForThoseUnderWay() throws Exception {
-        try (TestNode node = TestNode.serving()) {
+        try (TestNode node = stack.serve()) {
             CompletableFuture<Reply<PutAnswer>> asked = new CompletableFuture<>();
             node.services.onPut((request, reply) -> asked.complete(reply));
             Future<PutResponse> call = KVGrpc.newFutureStub(node.channel()).put(PUT);
@@ -183,9 +194,9 @@ class ConnectionsTest {
 
     @Test
     void aPortInUseIsNamedWithItsCause() {
-        try (TestNode node = TestNode.serving()) {
+        try (TestNode node = stack.serve()) {
             String url = "http://127.0.0.1:" + node.address().getPort();
-            try (TestNode second = new TestNode(Config.defaults(GrpcSettings.KEYS), List.of(url))) {
+            try (TestNode second = new TestNode(stack, Config.defaults(GrpcSettings.KEYS), List.of(url))) {
                 assertThatThrownBy(second.transport::bind)
                         .isInstanceOf(ComponentException.class)
                         .hasMessageContaining("cannot listen on " + url)
@@ -204,7 +215,7 @@ class ConnectionsTest {
 
     @Test
     void closingIsRepeatableAlsoWithoutBinding() {
-        TestNode node = new TestNode();
+        TestNode node = new TestNode(stack);
         node.transport.drain(Duration.ofSeconds(1));
         node.close();
         node.close();

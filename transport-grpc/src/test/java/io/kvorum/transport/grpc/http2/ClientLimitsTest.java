@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.kvorum.tck.client.ScriptedServices;
+import io.kvorum.transport.grpc.Stack;
 import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import java.net.SocketTimeoutException;

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.Reply;
 import io.kvorum.api.answer.RangeAnswer;
 import io.kvorum.tck.client.ScriptedServices;
+import io.kvorum.transport.grpc.Stack;
 import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import java.net.Socket;

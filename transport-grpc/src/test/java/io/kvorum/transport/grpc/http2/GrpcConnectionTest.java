@@ -11,6 +11,7 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.spi.config.Config;
 import io.kvorum.tck.client.ScriptedServices;
 import io.kvorum.transport.grpc.GrpcSettings;
+import io.kvorum.transport.grpc.Stack;
 import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -35,7 +36,7 @@ class GrpcConnectionTest {
             .build()
             .toByteArray();
 
-    private final TestNode node = TestNode.serving();
+    private final TestNode node = Stack.DIRECT.serve();
 
     @AfterEach
     void close() {
@@ -191,7 +192,7 @@ class GrpcConnectionTest {
         Config one = Config.builder(GrpcSettings.KEYS)
                 .parse(GrpcSettings.MAX_CONCURRENT_STREAMS, "1")
                 .build();
-        try (TestNode narrow = new TestNode(one, List.of("http://127.0.0.1:0"))) {
+        try (TestNode narrow = new TestNode(Stack.DIRECT, one, List.of("http://127.0.0.1:0"))) {
             narrow.services.onPut((request, reply) -> {});
             narrow.serve();
             try (FrameClient client = new FrameClient(narrow.socket())) {
@@ -209,7 +210,7 @@ class GrpcConnectionTest {
                 .parse(GrpcSettings.KEEPALIVE_INTERVAL, "20ms")
                 .parse(GrpcSettings.KEEPALIVE_TIMEOUT, "2s")
                 .build();
-        try (TestNode asking = new TestNode(soon, List.of("http://127.0.0.1:0")).serve();
+        try (TestNode asking = new TestNode(Stack.DIRECT, soon, List.of("http://127.0.0.1:0")).serve();
                 FrameClient client = new FrameClient(asking.socket())) {
             client.flush();
             Frame ping = client.read(Frames.PING);

@@ -3,6 +3,7 @@ package io.kvorum.transport.grpc.http2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.tck.client.ScriptedServices;
+import io.kvorum.transport.grpc.Stack;
 import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ final class SettingsFrameTest {
 
     @Test
     void aWindowThatOverflowsIsAConnectionError() throws Exception {
-        try (TestNode node = Stack.BUILT_IN.serve();
+        try (TestNode node = Stack.DIRECT.serve();
                 FrameClient client = new FrameClient(node.socket(), WINDOW, 0)) {
             client.frame(Frames.HEADERS, Frames.END_HEADERS, 1, client.headers("/etcdserverpb.KV/Put"))
                     .number(Frames.WINDOW_UPDATE, 1, Integer.MAX_VALUE)

@@ -91,6 +91,16 @@
     <!-- JVMs that share the test classes of a module: two where they compute for long, and none looks at what others leave on the machine -->
     <kvorum.test.forks>1</kvorum.test.forks>
 
+    <!-- The test tiers (CONTRIBUTING.md), as JUnit tag expressions for *Test and *IT. The profiles below change them -->
+    <kvorum.tags.all>any() | none()</kvorum.tags.all>
+    <kvorum.tags.unit>!slow</kvorum.tags.unit>
+    <kvorum.tags.integration>smoke | ${kvorum.tags.failures} | ${kvorum.tags.packages}</kvorum.tags.integration>
+    <kvorum.tags.failures>smoke</kvorum.tags.failures>
+    <kvorum.tags.packages>smoke</kvorum.tags.packages>
+
+    <!-- Modules are built in parallel; the end-to-end tests use the ports below these -->
+    <kvorum.test.ports>20000-31000</kvorum.test.ports>
+
     <!-- No test waits without an end, whatever it waits for -->
     <kvorum.test.limits>
       junit.jupiter.execution.timeout.default=15m
@@ -778,6 +788,7 @@
           <configuration>
             <argLine>${kvorum.test.jvm} ${kvorum.test.compiler}</argLine>
             <forkCount>${kvorum.test.forks}</forkCount>
+            <groups>${kvorum.tags.unit}</groups>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <!-- A failed property prints its seed; a file of such would be written by two JVMs at once -->
@@ -787,6 +798,7 @@
               </configurationParameters>
             </properties>
             <systemPropertyVariables>
+              <kvorum.testing.ports>${kvorum.test.ports}</kvorum.testing.ports>
               <chronicle.analytics.disable>true</chronicle.analytics.disable>
               <chronicle.announcer.disable>true</chronicle.announcer.disable>
               <chronicle.disk.monitor.disable>true</chronicle.disk.monitor.disable>
@@ -806,11 +818,13 @@
           <configuration>
             <argLine>${kvorum.test.jvm} ${kvorum.test.compiler}</argLine>
             <forkCount>${kvorum.test.forks}</forkCount>
+            <groups>${kvorum.tags.integration}</groups>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>${kvorum.test.limits}</configurationParameters>
             </properties>
             <systemPropertyVariables>
+              <kvorum.testing.ports>${kvorum.test.ports}</kvorum.testing.ports>
               <chronicle.analytics.disable>true</chronicle.analytics.disable>
               <chronicle.announcer.disable>true</chronicle.announcer.disable>
               <chronicle.disk.monitor.disable>true</chronicle.disk.monitor.disable>
@@ -1068,6 +1082,46 @@
   </build>
 
   <profiles>
+    <!-- Every test -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <kvorum.tags.unit>${kvorum.tags.all}</kvorum.tags.unit>
+        <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
+      </properties>
+    </profile>
+    <!-- What "full" runs and the default tier does not -->
+    <profile>
+      <id>rest</id>
+      <properties>
+        <kvorum.tags.unit>slow</kvorum.tags.unit>
+        <kvorum.tags.integration>!smoke</kvorum.tags.integration>
+      </properties>
+    </profile>
+    <!-- A test that is named runs, whatever its tier -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <kvorum.tags.unit>${kvorum.tags.all}</kvorum.tags.unit>
+      </properties>
+    </profile>
+    <!-- The same for integration tests -->
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
+      </properties>
+    </profile>
     <!-- Javadoc jars, for mvn install -->
     <profile>
       <id>javadoc</id>

@@ -16,6 +16,11 @@
   <properties>
     <kvorum.failures.long>false</kvorum.failures.long>
     <kvorum.packages>false</kvorum.packages>
+    <kvorum.variants.skip>true</kvorum.variants.skip>
+    <!-- The suites that every storage, log and consensus must pass -->
+    <kvorum.suites.engine>JetcdIT,GoClientIT,KubernetesIT,BackupIT,KillIT,FailuresIT,LargeRequestIT,ClusterTranscriptsIT</kvorum.suites.engine>
+    <!-- The suites that every gRPC transport must pass -->
+    <kvorum.suites.transport>JetcdIT,GoClientIT,KubernetesIT,EveryCallIT,HttpIT,TlsIT,OddRequestsIT,**/attack/*IT</kvorum.suites.transport>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <!-- Most tests here wait for servers more than they compute: two classes at a time -->
@@ -168,6 +173,33 @@
       <artifactId>opentelemetry-proto</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the build order: tests install these as plug-ins -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-storage-rocksdb</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-consensus-ratis</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- A client program as users write it. It runs on the same Netty and gRPC as the server -->
     <dependency>
       <groupId>io.etcd</groupId>
@@ -255,15 +287,98 @@
             <kvorum.packages>${kvorum.packages}</kvorum.packages>
           </systemPropertyVariables>
         </configuration>
+        <!-- The full tier repeats some suites with each plug-in that is not a default -->
+        <executions>
+          <execution>
+            <id>grpc-direct</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skip>${kvorum.variants.skip}</skip>
+              <test>${kvorum.suites.transport}</test>
+              <groups>${kvorum.tags.all}</groups>
+              <reportNameSuffix>grpc-direct</reportNameSuffix>
+              <systemPropertyVariables>
+                <kvorum.testing.client-transports>grpc-direct,http</kvorum.testing.client-transports>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>rocksdb</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skip>${kvorum.variants.skip}</skip>
+              <test>${kvorum.suites.engine}</test>
+              <groups>${kvorum.tags.all}</groups>
+              <reportNameSuffix>rocksdb</reportNameSuffix>
+              <systemPropertyVariables>
+                <kvorum.testing.storage>rocksdb</kvorum.testing.storage>
+                <kvorum.failures.long>false</kvorum.failures.long>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ratis</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skip>${kvorum.variants.skip}</skip>
+              <test>${kvorum.suites.engine}</test>
+              <groups>${kvorum.tags.all}</groups>
+              <reportNameSuffix>ratis</reportNameSuffix>
+              <systemPropertyVariables>
+                <kvorum.testing.consensus>ratis</kvorum.testing.consensus>
+                <kvorum.failures.long>false</kvorum.failures.long>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>journal</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skip>${kvorum.variants.skip}</skip>
+              <test>${kvorum.suites.engine}</test>
+              <groups>${kvorum.tags.all}</groups>
+              <reportNameSuffix>journal</reportNameSuffix>
+              <systemPropertyVariables>
+                <kvorum.testing.consensus>journal</kvorum.testing.consensus>
+                <kvorum.failures.long>false</kvorum.failures.long>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- See the root POM -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <kvorum.failures.long>true</kvorum.failures.long>
+        <kvorum.variants.skip>false</kvorum.variants.skip>
+      </properties>
+    </profile>
+    <!-- See the root POM -->
+    <profile>
+      <id>rest</id>
+      <properties>
+        <kvorum.failures.long>true</kvorum.failures.long>
+        <kvorum.variants.skip>false</kvorum.variants.skip>
+      </properties>
+    </profile>
     <!-- The long form of FailuresIT: real members killed, paused, cut off, replaced, again and again -->
     <profile>
       <id>failures</id>
       <properties>
+        <kvorum.tags.failures>failures</kvorum.tags.failures>
         <kvorum.failures.long>true</kvorum.failures.long>
       </properties>
     </profile>
@@ -272,13 +387,15 @@
       <id>parts</id>
       <properties>
         <test>NoUnitTests</test>
-        <it.test>JetcdIT,GoClientIT,KubernetesIT,BackupIT,KillIT,FailuresIT,LargeRequestIT,ClusterTranscriptsIT</it.test>
+        <it.test>${kvorum.suites.engine}</it.test>
+        <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
       </properties>
     </profile>
     <!-- The tests of package e2e.packages, with what the same profile of module distribution makes -->
     <profile>
       <id>packages</id>
       <properties>
+        <kvorum.tags.packages>packages</kvorum.tags.packages>
         <kvorum.packages>true</kvorum.packages>
       </properties>
     </profile>

@@ -18,10 +18,12 @@ import java.util.UUID;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A torn write at the end of a segment that Ratis wrote is dropped; damage prevents the start. */
+@Tag("slow")
 final class TornLogTest {
     private static final int COMMANDS = 140;
     private static final int SECTOR_BYTES = 512;

@@ -8,10 +8,9 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.kvorum.spi.KvorumPlugin;
-import java.io.IOException;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,10 +22,8 @@ import org.junit.jupiter.api.Test;
  * default method that is forgotten silently takes the place of what the part behind does better.
  */
 final class DecoratorsTest {
-    private static final Path ROOT = Path.of("..");
-
     @Test
-    void aDecoratorInheritsNoDefaultMethodOfThePortItDecorates() throws IOException {
+    void aDecoratorInheritsNoDefaultMethodOfThePortItDecorates() {
         JavaClasses classes = new ClassFileImporter().importPaths(compiled());
         Set<String> forgotten = new TreeSet<>();
         int decorators = 0;
@@ -45,18 +42,15 @@ final class DecoratorsTest {
         assertThat(forgotten).isEmpty();
     }
 
-    /** Classes and test classes of all modules that were compiled. */
-    private static List<Path> compiled() throws IOException {
-        List<Path> paths = new ArrayList<>();
-        try (Stream<Path> modules = Files.walk(ROOT, 2)) {
-            for (Path module : modules.sorted().toList()) {
-                Stream.of("target/classes", "target/test-classes")
-                        .map(module::resolve)
-                        .filter(Files::isDirectory)
-                        .forEach(paths::add);
-            }
-        }
-        return paths;
+    /** Classes and test classes of the modules on the class path. Other modules may still be compiling. */
+    private static List<Path> compiled() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().getParent())
+                .filter(parent -> parent != null && parent.endsWith("target"))
+                .distinct()
+                .flatMap(target -> Stream.of(target.resolve("classes"), target.resolve("test-classes")))
+                .filter(Files::isDirectory)
+                .toList();
     }
 
     /**

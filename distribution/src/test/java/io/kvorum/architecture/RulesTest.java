@@ -105,7 +105,7 @@ final class RulesTest {
     /** The rules of each page. */
     private static Map<String, Set<String>> defined() {
         Map<String, Set<String>> pages = new TreeMap<>();
-        files(RULES).forEach(file -> {
+        SourceTree.files(RULES).forEach(file -> {
             Set<String> rules = DEFINED.matcher(read(file))
                     .results()
                     .map(match -> match.group(1))
@@ -147,20 +147,11 @@ final class RulesTest {
 
     /** Sources of all modules, and the documents that are not the rules themselves. */
     private static List<Path> texts() {
-        return files(ROOT).stream()
+        return SourceTree.files(ROOT).stream()
                 .filter(file ->
                         file.toString().endsWith(".java") && file.toString().contains("/src/")
                                 || file.toString().endsWith(".md") && !file.startsWith(RULES))
                 .toList();
-    }
-
-    private static List<Path> files(Path directory) {
-        try (Stream<Path> walk = Files.walk(directory)) {
-            return walk.filter(file -> !file.toString().contains("/target/") && Files.isRegularFile(file))
-                    .toList();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 
     private static String read(Path file) {

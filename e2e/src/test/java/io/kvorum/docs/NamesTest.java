@@ -2,6 +2,7 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.architecture.SourceTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Classes that the pages for developers name are in the code: after a renaming this says which page to change. */
@@ -58,15 +58,12 @@ final class NamesTest {
     /** Each type with the text of its file. */
     private static Map<String, String> types() {
         Map<String, String> types = new HashMap<>();
-        try (Stream<Path> files = Files.walk(Page.ROOT)) {
-            files.filter(file -> file.toString().matches(".*/src/.*\\.(java|proto)"))
-                    .map(NamesTest::read)
-                    .forEach(text -> DECLARED.matcher(text)
-                            .results()
-                            .forEach(type -> types.merge(type.group(1), text, String::concat)));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        SourceTree.files(Page.ROOT).stream()
+                .filter(file -> file.toString().matches(".*/src/.*\\.(java|proto)"))
+                .map(NamesTest::read)
+                .forEach(text -> DECLARED.matcher(text)
+                        .results()
+                        .forEach(type -> types.merge(type.group(1), text, String::concat)));
         return types;
     }
 

@@ -13,12 +13,14 @@ import io.kvorum.storage.mapdb.MapDbPlugin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The default storage, on real files, keeps the promises of a simulated cluster. */
+@Tag("slow")
 final class RealStorageSimulationTest {
     private static final StorageFactory MAPDB =
             new MapDbPlugin().storageFactories().get(0);

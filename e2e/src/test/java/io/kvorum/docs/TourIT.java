@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tour of one member shows what its commands print, and the embedded server of docs/embedding.md answers. */
+@Tag("smoke")
 final class TourIT {
     private static final Page TOUR = Page.of("docs/tour.md");
 

@@ -18,10 +18,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What curl users see, on the port that gRPC clients use too. */
+@Tag("smoke")
 final class HttpIT {
     private static final Pattern CURL = Pattern.compile("curl -i (-X POST )?http://HOST(\\S+)(?: -d '(.*)')?");
 

@@ -47,10 +47,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program with jetcd, as Java users of etcd write it. */
+@Tag("smoke")
 final class JetcdIT {
     /** The client renews after a third of it; the rest is what a machine may be late by, client and server together. */
     private static final long LEASE_SECONDS = 9;

@@ -3,10 +3,12 @@ package io.kvorum.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulation bites: each member that breaks one promise is found within a stated number of seeds. */
+@Tag("slow")
 class ClusterPlantedBugTest {
     @ParameterizedTest
     @MethodSource("bugs")

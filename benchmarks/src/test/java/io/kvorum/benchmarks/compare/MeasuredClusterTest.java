@@ -14,9 +14,11 @@ import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class MeasuredClusterTest {
     @TempDir
     private Path directory;

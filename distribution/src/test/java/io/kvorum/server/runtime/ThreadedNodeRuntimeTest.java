@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(180)
+@Timeout(20)
 final class ThreadedNodeRuntimeTest {
     private final ThreadedNodeRuntime runtime = new ThreadedNodeRuntime(Path.of("unused"), 2);
 
@@ -41,8 +42,9 @@ final class ThreadedNodeRuntimeTest {
             seen.add(new ArrayList<>());
         }
         CountDownLatch done = new CountDownLatch(producers * tasks);
+        Semaphore room = new Semaphore(0);
         for (List<Integer> own : seen) {
-            new Thread(() -> offerAll(lane, own, tasks, done)).start();
+            new Thread(() -> offerAll(lane, own, tasks, done, room)).start();
         }
         done.await();
         for (List<Integer> own : seen) {
@@ -50,14 +52,16 @@ final class ThreadedNodeRuntimeTest {
         }
     }
 
-    private static void offerAll(Lane lane, List<Integer> seen, int tasks, CountDownLatch done) {
+    /** A refused producer blocks until a task has run: spinning would take the processor from the lane. */
+    private static void offerAll(Lane lane, List<Integer> seen, int tasks, CountDownLatch done, Semaphore room) {
         for (int i = 0; i < tasks; i++) {
             int number = i;
             while (!lane.offer(() -> {
                 seen.add(number);
                 done.countDown();
+                room.release();
             })) {
-                Thread.yield();
+                room.acquireUninterruptibly();
             }
         }
     }

@@ -3,8 +3,10 @@ package io.kvorum.docs.examples;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class PausedLeaderTest {
     // region page
     @Test

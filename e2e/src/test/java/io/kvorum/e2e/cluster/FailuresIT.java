@@ -16,7 +16,6 @@ import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
  * system property {@code kvorum.failures.seed}.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-class FailuresIT {
+@Tag("failures")
+final class FailuresIT {
     private static final Logger LOG = LoggerFactory.getLogger(FailuresIT.class);
     private static final String LONG_FORM = "kvorum.failures.long";
 
@@ -58,20 +59,11 @@ class FailuresIT {
     private Load load;
     private Judgement judgement;
 
-    /** Flags that choose another consensus than the one of {@link ChosenParts}. */
-    List<String> consensusFlags() {
-        return List.of();
-    }
-
-    private String[] flags() {
-        List<String> flags = new ArrayList<>(consensusFlags());
-        flags.add("--heartbeat-interval=" + HEARTBEAT_MILLISECONDS);
-        flags.add("--election-timeout=" + ELECTION_TICKS * HEARTBEAT_MILLISECONDS);
-        return flags.toArray(String[]::new);
-    }
-
-    private boolean isRaft() {
-        return consensusFlags().isEmpty() && ChosenParts.isRaft();
+    private static String[] flags() {
+        return new String[] {
+            "--heartbeat-interval=" + HEARTBEAT_MILLISECONDS,
+            "--election-timeout=" + ELECTION_TICKS * HEARTBEAT_MILLISECONDS
+        };
     }
 
     @BeforeAll
@@ -90,7 +82,7 @@ class FailuresIT {
                 return;
             }
             judgement.passFinally();
-            if (!isRaft()) {
+            if (!ChosenParts.isRaft()) {
                 return;
             }
             for (int i = 0; i < MORE_LOSSES_MAX && !waits.mostInTime(); i++) {
@@ -121,6 +113,7 @@ class FailuresIT {
     }
 
     @Test
+    @Tag("smoke")
     void s163_killOfTheLeader() {
         ClusterMember leader = cluster.leader();
         kill(leader);
@@ -332,14 +325,14 @@ class FailuresIT {
     }
 
     private void noteLoss(ClusterMember leader) {
-        if (isRaft()) {
+        if (ChosenParts.isRaft()) {
             waits.noteLoss(cluster.leaderAmong(cluster.othersThan(leader)));
         }
     }
 
     /** For people: members that are just started are busy with that, so this is not judged. */
     private void tellWait() {
-        if (isRaft()) {
+        if (ChosenParts.isRaft()) {
             LOG.info(
                     "a majority was back for {} ticks without a leader",
                     LeaderWaits.sinceMajority(cluster.members(), 2));
@@ -372,7 +365,7 @@ class FailuresIT {
      */
     private void awaitTicksOf(ClusterMember member, int count) {
         try (Metronome metronome = new Metronome(HEARTBEAT_MILLISECONDS)) {
-            if (!isRaft()) {
+            if (!ChosenParts.isRaft()) {
                 Await.until(() -> count + " beats", () -> metronome.beats() >= count);
                 return;
             }

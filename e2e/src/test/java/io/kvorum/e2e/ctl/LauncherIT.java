@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program as people start it: by its launcher, and by a link with the name etcdctl. */
+@Tag("smoke")
 final class LauncherIT {
     private static final Path PROGRAM = PackagedServer.HOME.resolve("bin/kvorumctl");
 

@@ -40,9 +40,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recipes through the loss of members, of a quorum, of tokens and of history. */
+@Tag("slow")
 final class RecipeFaultsTest {
     @AfterEach
     void noThreadIsLeft() {

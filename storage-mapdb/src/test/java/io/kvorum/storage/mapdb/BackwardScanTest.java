@@ -14,10 +14,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scans backwards, which the engine does not do, beside a writer. */
+@Tag("slow")
 final class BackwardScanTest {
     private static final int STEP = 1_000;
     private static final int ROWS = 2_000;

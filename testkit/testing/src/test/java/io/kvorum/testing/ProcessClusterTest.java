@@ -11,11 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Members as processes. All tests have the same ones, and leave them whole. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class ProcessClusterTest {
     /** Members that keep their leader on a busy machine. */
     private static final Map<String, String> PATIENT = Map.of("heartbeat-interval", "200", "election-timeout", "2000");

@@ -15,11 +15,13 @@ import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store with a full checkpoint of some twenty branches, of which few change. */
+@Tag("slow")
 class DifferentialCheckpointTest {
     private static final int KEYS = 80_000;
 

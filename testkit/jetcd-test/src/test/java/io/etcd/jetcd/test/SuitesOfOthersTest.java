@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -24,6 +25,7 @@ import org.junit.platform.testkit.engine.Events;
  * Suites as public projects have them are compiled against jetcd's own jars, and run with the classes of this module: the same names,
  * and the same signatures.
  */
+@Tag("slow")
 final class SuitesOfOthersTest {
     private static final Path SUITES = Path.of("src/test/suites/demo");
     private static final Path ORIGINALS = Path.of("target/originals");

@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.server.config.BuildDefaults;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
@@ -83,7 +84,9 @@ public final class Main {
             }
             boolean awaitsFounders = arguments.length > 0 && arguments[0].equals(FounderBarrier.COMMAND);
             String[] flags = awaitsFounders ? Arrays.copyOfRange(arguments, 1, arguments.length) : arguments;
-            Request request = new ConfigurationSources(flags, environment).read(InstalledPlugins::registry);
+            Request request = new ConfigurationSources(flags, environment)
+                    .with(BuildDefaults.installed())
+                    .read(InstalledPlugins::registry);
             if (request instanceof Request.Start start) {
                 if (awaitsFounders) {
                     FounderBarrier.await(start.configuration());

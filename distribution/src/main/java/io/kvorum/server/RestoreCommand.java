@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.server.config.BuildDefaults;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
@@ -131,7 +132,9 @@ final class RestoreCommand {
 
     /** Restores; gives a sentence about what was made. Blocks. */
     String run(Map<String, String> environment, Function<Optional<Path>, PluginRegistry> plugins) {
-        Request request = new ConfigurationSources(settings.toArray(String[]::new), environment).read(plugins);
+        Request request = new ConfigurationSources(settings.toArray(String[]::new), environment)
+                .with(BuildDefaults.installed())
+                .read(plugins);
         if (!(request instanceof Request.Start start)) {
             throw new ComponentException(
                     "restore accepts server settings, but not flags that only print something, such as"

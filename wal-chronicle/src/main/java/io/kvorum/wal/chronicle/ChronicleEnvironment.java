@@ -22,6 +22,16 @@ final class ChronicleEnvironment {
                         + "; add them to the command line or to the manifest");
     }
 
+    /** An error message if Chronicle's jars are absent, as in a custom build that uses only the {@code file} log. */
+    static Optional<String> missingLibraries() {
+        return ChronicleEnvironment.class
+                                .getClassLoader()
+                                .getResource("net/openhft/chronicle/queue/ChronicleQueue.class")
+                        != null
+                ? Optional.empty()
+                : Optional.of("log chronicle needs the net.openhft libraries, which this build excludes; add them");
+    }
+
     /** Switches off what Chronicle does unasked: analytics, a banner, a thread that watches disks. */
     static void prepare() {
         System.setProperty("chronicle.analytics.disable", "true");

@@ -34,7 +34,8 @@ final class ChronicleWalFactory extends SegmentedLogFactory {
 
     @Override
     public Optional<String> obstacle() {
-        return ChronicleEnvironment.missingFlags(ChronicleWalFactory.class.getModule());
+        return ChronicleEnvironment.missingLibraries()
+                .or(() -> ChronicleEnvironment.missingFlags(ChronicleWalFactory.class.getModule()));
     }
 
     @Override

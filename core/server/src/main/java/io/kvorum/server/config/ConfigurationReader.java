@@ -166,7 +166,7 @@ final class ConfigurationReader {
         switch (value.origin().source()) {
             case FLAG ->
                 findings.commandLine("invalid value \"" + shown + "\" for flag --" + value.name() + ": " + cause);
-            case FILE ->
+            case FILE, BUILD ->
                 findings.refuse(
                         catalog.isUrlList(value.name())
                                 ? "unexpected error setting up " + value.name() + ": " + cause
@@ -228,7 +228,7 @@ final class ConfigurationReader {
             List<SettingCatalog.PartKey> owners = catalog.partKeys(value.name());
             boolean used = catalog.table().find(value.name()).isPresent()
                     || owners.stream().anyMatch(owner -> chosen.contains(owner.part()));
-            if (!used) {
+            if (!used && value.origin().source() != Origin.Source.BUILD) {
                 Part owner = owners.get(0).part();
                 boolean useless = !(owner.factory() instanceof OptionalComponentFactory)
                         && chosen.stream().noneMatch(part -> part.port() == owner.port());

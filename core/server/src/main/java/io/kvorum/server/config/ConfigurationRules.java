@@ -8,7 +8,6 @@ import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.setting.UserSettings;
 import io.kvorum.server.config.source.Findings;
 import io.kvorum.server.config.source.Given;
-import io.kvorum.server.config.source.Origin;
 import io.kvorum.server.config.tls.TlsRules;
 import io.kvorum.server.token.TokenOptions;
 import io.kvorum.server.token.TokenSetup;
@@ -92,7 +91,7 @@ final class ConfigurationRules {
         Given listen = given.get(MemberSettings.LISTEN_CLIENT_URLS.name());
         // As in etcd, a file may leave out what is advertised, and the default holds.
         if (listen != null
-                && listen.origin().source() != Origin.Source.FILE
+                && !listen.origin().isFile()
                 && !given.containsKey(ClusterSettings.ADVERTISE_CLIENT_URLS.name())) {
             findings.refuse("--advertise-client-urls is required when --listen-client-urls is set explicitly");
         }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads settings from a file, from variables and from the command line; what comes later in this list wins.
+ * Reads settings from the {@link BuildDefaults}, from a file, from variables and from the command line; what comes later in this list wins.
  *
  * <p>Which plug-ins there are decides which settings there are, and a setting says where plug-ins are: so the sources are
  * looked at twice, the first time for {@code --plugin-dir} alone.
@@ -32,6 +32,7 @@ public final class ConfigurationSources {
     private final String[] arguments;
     private final EnvironmentVariables environment;
     private final DefaultRoute route;
+    private final BuildDefaults defaults;
     private final SettingTable table = SettingTable.create();
 
     /** What the command line asks for. */
@@ -55,9 +56,24 @@ public final class ConfigurationSources {
 
     /** The same on a machine that has another route, or none. */
     public ConfigurationSources(String[] arguments, Map<String, String> environment, DefaultRoute route) {
-        this.arguments = arguments.clone();
+        this(
+                arguments.clone(),
+                new EnvironmentVariables(environment),
+                route,
+                BuildDefaults.installed().requiredPluginsOnly());
+    }
+
+    private ConfigurationSources(
+            String[] arguments, EnvironmentVariables environment, DefaultRoute route, BuildDefaults defaults) {
+        this.arguments = arguments;
+        this.environment = environment;
         this.route = route;
-        this.environment = new EnvironmentVariables(environment);
+        this.defaults = defaults;
+    }
+
+    /** The same sources on top of all these defaults. Otherwise the installed defaults only select the required plug-ins. */
+    public ConfigurationSources with(BuildDefaults all) {
+        return new ConfigurationSources(arguments, environment, route, all);
     }
 
     /**
@@ -88,7 +104,7 @@ public final class ConfigurationSources {
 
         SettingCatalog catalog = new SettingCatalog(table, registry);
         if (preview.action() == Action.HELP) {
-            return new Request.Help(new HelpText(table, registry).toString());
+            return new Request.Help(new HelpText(table, registry, defaults.read(catalog, findings)).toString());
         }
         CommandLine line = CommandLine.parse(arguments, catalog, findings);
         Map<String, Given> given = merge(line, file, catalog, findings);
@@ -115,7 +131,7 @@ public final class ConfigurationSources {
     private Map<String, Given> merge(
             CommandLine line, Optional<ConfigFile> file, SettingCatalog catalog, Findings findings) {
         GivenValues values = new GivenValues(catalog, findings);
-        Map<String, Given> given = new LinkedHashMap<>();
+        Map<String, Given> given = new LinkedHashMap<>(values.of(defaults.read(catalog, findings)));
         file.ifPresent(present -> given.putAll(values.of(present.settings(catalog, findings))));
         given.putAll(values.of(environment.read(catalog, findings)));
         given.putAll(values.of(line.given()));

@@ -4,9 +4,12 @@ import io.kvorum.server.config.setting.Setting;
 import io.kvorum.server.config.setting.SettingGroup;
 import io.kvorum.server.config.setting.SettingTable;
 import io.kvorum.server.config.setting.Standing;
+import io.kvorum.server.config.source.Given;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.PluginRegistry;
 import io.kvorum.spi.config.ConfigKey;
+import java.util.Map;
+import java.util.Optional;
 
 /** What {@code --help} prints: all flags in groups, those of parts at the end. */
 final class HelpText {
@@ -38,10 +41,12 @@ final class HelpText {
 
     private final SettingTable table;
     private final PluginRegistry registry;
+    private final Map<String, Given> buildDefaults;
 
-    HelpText(SettingTable table, PluginRegistry registry) {
+    HelpText(SettingTable table, PluginRegistry registry, Map<String, Given> buildDefaults) {
         this.table = table;
         this.registry = registry;
+        this.buildDefaults = buildDefaults;
     }
 
     @Override
@@ -76,10 +81,12 @@ final class HelpText {
         }
     }
 
-    private static <T> void appendKey(StringBuilder text, String name, ConfigKey<T> key) {
+    private <T> void appendKey(StringBuilder text, String name, ConfigKey<T> key) {
         text.append("  --").append(name);
-        key.defaultValue()
-                .ifPresent(value -> text.append(" '").append(key.format(value)).append('\''));
+        Optional.ofNullable(buildDefaults.get(name))
+                .map(value -> key.secret() ? "******" : value.text())
+                .or(() -> key.defaultValue().map(key::format))
+                .ifPresent(value -> text.append(" '").append(value).append('\''));
         text.append("\n    ").append(key.doc()).append('\n');
     }
 

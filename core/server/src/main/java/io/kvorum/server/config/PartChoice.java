@@ -134,7 +134,7 @@ record PartChoice(
 
     private void refuseUseless(Part consensus, ConfigKey<?> key, String why) {
         Given useless = given.get(key.name());
-        if (useless != null) {
+        if (useless != null && useless.origin().source() != Origin.Source.BUILD) {
             findings.refuse("--" + key.name() + "=" + useless.text() + " (" + useless.origin()
                     + ") cannot be used: the consensus algorithm \"" + consensus.name() + "\" " + why
                     + "; remove the setting, or select another algorithm with --" + Port.CONSENSUS.flag());

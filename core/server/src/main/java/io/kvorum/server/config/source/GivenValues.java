@@ -46,7 +46,7 @@ public record GivenValues(SettingCatalog catalog, Findings findings) {
     }
 
     private static String place(Given given) {
-        return given.origin().source() == Origin.Source.FILE
+        return given.origin().isFile()
                 ? given.name() + " in " + given.origin().place()
                 : given.origin().place();
     }

@@ -16,6 +16,7 @@ public record Origin(Source source, String place) {
         DEFAULT_ROUTE,
         INSTEAD_OF_DEFAULT,
         REQUEST_SIZE,
+        BUILD,
         FILE,
         ETCD_VARIABLE,
         KVORUM_VARIABLE,
@@ -27,6 +28,11 @@ public record Origin(Source source, String place) {
         return new Origin(Source.INSTEAD_OF_DEFAULT, reason);
     }
 
+    /** Whether {@link #place} is the name of a file. */
+    public boolean isFile() {
+        return source == Source.FILE || source == Source.BUILD;
+    }
+
     @Override
     public String toString() {
         return switch (source) {
@@ -34,6 +40,7 @@ public record Origin(Source source, String place) {
             case DEFAULT_ROUTE -> "default, from the address of the default route";
             case INSTEAD_OF_DEFAULT -> "adjusted default: " + place;
             case REQUEST_SIZE -> "default, derived from --max-request-bytes";
+            case BUILD -> "default of this build";
             case FILE -> "file " + place;
             case ETCD_VARIABLE, KVORUM_VARIABLE -> "variable " + place;
             case FLAG -> "flag " + place;

@@ -42,6 +42,9 @@ final class Compare implements Callable<Integer> {
                     + " {name} for the member's name, {cluster} for names and peer URLs of all members.")
     private Map<String, String> servers = new LinkedHashMap<>();
 
+    @Option(names = "--baseline", description = "Reports how much better or worse each server is than the first.")
+    private boolean baseline;
+
     @Option(names = "--members", description = "Members of each server (default: ${DEFAULT-VALUE}).")
     private int members = 1;
 
@@ -124,7 +127,8 @@ final class Compare implements Callable<Integer> {
     @Option(
             names = "--plots",
             paramLabel = "FILE.svg",
-            description = "Draws the rates, times and sizes of those workloads for which servers are started anew.")
+            description =
+                    "Draws the rates, latencies, times and sizes of those workloads for which servers are started anew.")
     private Path plots;
 
     @Option(names = "--directory", description = "Where the servers keep their data (default: ${DEFAULT-VALUE}).")
@@ -184,7 +188,8 @@ final class Compare implements Callable<Integer> {
         if (!trials.isEmpty()) {
             TrialRounds.warmDriver(emptyCall(), warmup);
             Comparison comparison = new TrialRounds(trials, commands, progress).run(rounds);
-            System.out.print(comparison.figures() + verdict.of(comparison));
+            System.out.print(
+                    baseline ? new BaselineReport(comparison).table() : comparison.figures() + verdict.of(comparison));
             if (plots != null) {
                 Files.writeString(plots, new Plots(comparison).svg());
             }
@@ -276,7 +281,7 @@ final class Compare implements Callable<Integer> {
                         chosen(List.of(SteadyWorkload.MANY_PUTS, SteadyWorkload.BULK), all, SteadyWorkload::name);
                 steady.grow(growing.get(0), growing.get(1), rounds);
             }
-            System.out.print(comparison.table()
+            System.out.print((baseline ? new BaselineReport(comparison).table() : comparison.table())
                     + comparison.kept(SteadyWorkload.MANY_PUTS, SteadyRounds.GROWN)
                     + verdict.of(comparison));
         });

@@ -47,10 +47,7 @@ final class Comparison {
 
     /** The median over the rounds, of failures the sum; empty if the server did not do the workload. */
     OptionalDouble figure(String workload, String server, Figure figure) {
-        List<Double> rounds = results.getOrDefault(workload, Map.of()).getOrDefault(server, List.of()).stream()
-                .filter(figures -> figures.containsKey(figure))
-                .map(figures -> figures.get(figure))
-                .toList();
+        List<Double> rounds = rounds(workload, server, figure);
         if (rounds.isEmpty()) {
             return OptionalDouble.empty();
         }
@@ -58,6 +55,25 @@ final class Comparison {
                 figure == Figure.FAILURES
                         ? rounds.stream().mapToDouble(Double::doubleValue).sum()
                         : median(rounds, Double::doubleValue));
+    }
+
+    /** The figure of each round, in ascending order. */
+    List<Double> rounds(String workload, String server, Figure figure) {
+        return results.getOrDefault(workload, Map.of()).getOrDefault(server, List.of()).stream()
+                .filter(figures -> figures.containsKey(figure))
+                .map(figures -> figures.get(figure))
+                .sorted()
+                .toList();
+    }
+
+    /** The median, followed by the lowest and the highest round if they differ. */
+    String shownWithRange(String workload, String server, Figure figure) {
+        List<String> rounds = rounds(workload, server, figure).stream()
+                .map(value -> shown(OptionalDouble.of(value), figure.decimals()))
+                .distinct()
+                .toList();
+        String range = rounds.size() < 2 ? "" : " (" + rounds.get(0) + " to " + rounds.get(rounds.size() - 1) + ")";
+        return shown(workload, server, figure) + range;
     }
 
     /** The first server's figure divided by another one's; empty if one of them has none, or it is the first itself. */

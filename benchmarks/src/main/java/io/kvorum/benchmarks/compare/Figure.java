@@ -55,6 +55,10 @@ enum Figure {
         return this != FAILURES && this != STOLEN && this != OTHERS;
     }
 
+    boolean higherIsBetter() {
+        return this == RATE || this == STREAMED || this == RATE_KEPT || this == RATE_GROWN || this == WAITING;
+    }
+
     /** What a run under load tells. */
     static Map<Figure, Double> of(Measurement measured) {
         Map<Figure, Double> figures = new EnumMap<>(Figure.class);

@@ -106,7 +106,7 @@ final class GrowingStore implements Trial {
     }
 
     private static Map<Figure, Double> told(Measurement measured) {
-        return Figure.of(measured, Figure.RATE, Figure.P99, Figure.CPU, Figure.FAILURES);
+        return Figure.of(measured, Figure.RATE, Figure.P50, Figure.P99, Figure.CPU, Figure.FAILURES);
     }
 
     private Map<Figure, Double> member(MeasuredServer server) throws InterruptedException {

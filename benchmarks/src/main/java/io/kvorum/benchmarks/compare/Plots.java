@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** Figures of several servers as a page of small bar charts: one for each figure of a workload, one bar for each server. */
+/**
+ * Figures of several servers as a page of small bar charts: one for each figure of a workload, one bar for each server. A bar is the
+ * median, and its whisker spans the rounds.
+ */
 final class Plots {
     /** What says most of a server; the table has the rest. */
     private static final List<Figure> DRAWN = List.of(
@@ -12,6 +15,8 @@ final class Plots {
             Figure.TAKEN,
             Figure.STREAMED,
             Figure.RATE,
+            Figure.P50,
+            Figure.P99,
             Figure.RESIDENT,
             Figure.DISK,
             Figure.RESTART,
@@ -32,8 +37,9 @@ final class Plots {
             " font-family="system-ui, sans-serif" font-size="13">
               <style>
                 text { fill: #1f2933 }
+                line { stroke: #1f2933; stroke-width: 2 }
                 .title { font-weight: 600 }
-                @media (prefers-color-scheme: dark) { text { fill: #e4e7eb } }
+                @media (prefers-color-scheme: dark) { text { fill: #e4e7eb } line { stroke: #e4e7eb } }
               </style>
             """;
 
@@ -51,8 +57,8 @@ final class Plots {
         for (String workload : comparison.workloads()) {
             for (Figure figure : DRAWN) {
                 double largest = comparison.servers().stream()
-                        .map(server -> comparison.figure(workload, server, figure))
-                        .flatMapToDouble(OptionalDouble::stream)
+                        .flatMap(server -> comparison.rounds(workload, server, figure).stream())
+                        .mapToDouble(Double::doubleValue)
                         .max()
                         .orElse(-1);
                 if (largest >= 0) {
@@ -69,13 +75,13 @@ final class Plots {
         int left = count % COLUMNS * CHART_WIDTH + MARGIN;
         int top = count / COLUMNS * chartHeight + MARGIN;
         text(left, top + 10, " class=\"title\"", workload);
-        text(left, top + 27, "", figure.title());
+        text(left, top + 27, "", figure.title() + (figure.higherIsBetter() ? ", higher" : ", lower") + " is better");
         int y = top + TITLE_HEIGHT;
         for (int i = 0; i < comparison.servers().size(); i++) {
             String server = comparison.servers().get(i);
             OptionalDouble value = comparison.figure(workload, server, figure);
-            text(left, y + 10, "", server + "  " + Comparison.shown(value, figure.decimals()));
-            long width = Math.round((CHART_WIDTH - 2 * MARGIN) * value.orElse(0) / Math.max(largest, 1e-9));
+            text(left, y + 10, "", server + "  " + comparison.shownWithRange(workload, server, figure));
+            long width = width(value.orElse(0), largest);
             charts.append(String.format(
                     Locale.ROOT,
                     "  <rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"%s\"/>%n",
@@ -84,9 +90,22 @@ final class Plots {
                     Math.max(width, value.isPresent() ? 1 : 0),
                     BAR_HEIGHT,
                     COLOURS.get(i % COLOURS.size())));
+            List<Double> rounds = comparison.rounds(workload, server, figure);
+            if (rounds.size() > 1) {
+                charts.append(String.format(
+                        Locale.ROOT,
+                        "  <line x1=\"%d\" x2=\"%d\" y1=\"%d\" y2=\"%3$d\"/>%n",
+                        left + width(rounds.get(0), largest),
+                        left + width(rounds.get(rounds.size() - 1), largest),
+                        y + 15 + BAR_HEIGHT / 2));
+            }
             y += BAR_STEP;
         }
         count++;
+    }
+
+    private static long width(double value, double largest) {
+        return Math.round((CHART_WIDTH - 2 * MARGIN) * value / Math.max(largest, 1e-9));
     }
 
     private void text(int x, int y, String attributes, String text) {

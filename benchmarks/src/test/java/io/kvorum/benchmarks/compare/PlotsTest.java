@@ -30,6 +30,18 @@ final class PlotsTest {
         assertThat(drawn.getDocumentElement().getTextContent()).contains("a & b  500", "<c>  1,000", "rate/s");
     }
 
+    @Test
+    void latencyIsDrawnWithAWhiskerFromTheLowestToTheHighestRound() throws Exception {
+        Comparison comparison = new Comparison(List.of("mine"));
+        List.of(4.0, 1.0, 2.0).forEach(p99 -> comparison.add("put1", "mine", Map.of(Figure.P99, p99)));
+        Document drawn = drawn(comparison);
+        Element whisker = (Element) drawn.getElementsByTagName("line").item(0);
+        int length = Integer.parseInt(whisker.getAttribute("x2")) - Integer.parseInt(whisker.getAttribute("x1"));
+        assertThat(2 * length).isEqualTo(3 * width(drawn.getElementsByTagName("rect"), 0));
+        assertThat(drawn.getDocumentElement().getTextContent())
+                .contains("p99 ms, lower is better", "mine  2.00 (1.00 to 4.00)");
+    }
+
     private static int width(NodeList bars, int bar) {
         return Integer.parseInt(((Element) bars.item(bar)).getAttribute("width"));
     }

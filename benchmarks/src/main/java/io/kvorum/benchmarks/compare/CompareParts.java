@@ -1,0 +1,49 @@
+package io.kvorum.benchmarks.compare;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Compares configurations of one Kvorum installation, for {@code benchmarks/parts} and for generated plug-in projects.
+ *
+ * <p>The arguments are the launcher, the plug-in directory, and one {@code NAME=SETTINGS} for each configuration; the first is the
+ * baseline. Arguments that start with a dash are options of {@code benchmarks/compare}.
+ */
+public final class CompareParts {
+    private static final String MEMBER = "--name={name} --data-dir={dir} --initial-cluster={cluster}"
+            + " --listen-client-urls=http://127.0.0.1:{port} --advertise-client-urls=http://127.0.0.1:{port}"
+            + " --listen-peer-urls=http://127.0.0.1:{peer} --initial-advertise-peer-urls=http://127.0.0.1:{peer}"
+            + " --quota-backend-bytes=107374182400 --prepare-after=0s";
+
+    private CompareParts() {}
+
+    public static void main(String[] arguments) {
+        List<String> all = List.of(arguments);
+        if (all.stream().skip(2).noneMatch(CompareParts::isConfiguration)) {
+            System.err.println("no configuration to measure; add NAME=SETTINGS, such as default= file=--wal=file");
+            System.exit(2);
+        }
+        Compare.main(options(all.get(0), all.get(1), all.subList(2, all.size())).toArray(String[]::new));
+    }
+
+    static List<String> options(String launcher, String plugins, List<String> arguments) {
+        List<String> options = new ArrayList<>(List.of("--baseline"));
+        if (arguments.stream().noneMatch(argument -> argument.startsWith("--workloads"))) {
+            options.add("--workloads=store");
+        }
+        for (String argument : arguments) {
+            if (isConfiguration(argument)) {
+                String[] nameAndSettings = argument.split("=", 2);
+                options.add("--server=%s=%s %s --plugin-dir=%s %s"
+                        .formatted(nameAndSettings[0], launcher, MEMBER, plugins, nameAndSettings[1]));
+            } else {
+                options.add(argument);
+            }
+        }
+        return options;
+    }
+
+    private static boolean isConfiguration(String argument) {
+        return !argument.startsWith("-") && argument.contains("=");
+    }
+}

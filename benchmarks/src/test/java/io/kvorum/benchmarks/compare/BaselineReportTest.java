@@ -1,0 +1,30 @@
+package io.kvorum.benchmarks.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class BaselineReportTest {
+    private static Map<Figure, Double> round(double rate, double p99, double disk, double resident) {
+        return Map.of(Figure.RATE, rate, Figure.P99, p99, Figure.DISK, disk, Figure.RESIDENT, resident);
+    }
+
+    @Test
+    void eachFigureIsCalledBetterOrWorseThanTheBaseline() {
+        Comparison comparison = new Comparison(List.of("default", "mine"));
+        comparison.add("put", "default", round(100, 2, 0, 100));
+        comparison.add("put", "mine", round(600, 3, 5, 101));
+        comparison.add("put", "mine", round(640, 3, 5, 101));
+
+        assertThat(new BaselineReport(comparison).table()).isEqualTo("""
+            | workload | figure | default | mine | mine vs. default |
+            | --- | --- | --- | --- | --- |
+            | put | rate/s | 100 | 620 (600 to 640) | 6.2 × better |
+            | put | p99 ms | 2.00 | 3.00 | 1.5 × worse |
+            | put | resident MiB | 100 | 101 | same |
+            | put | on disk MiB | 0 | 5 |  |
+            """);
+    }
+}

@@ -518,11 +518,21 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             session.backend().apply(deletions);
             session.flush();
             StorageStats before = session.backend().stats();
-            assertThat(before.onDisk()).as("8 MB were written").isGreaterThan(4_000_000);
+            assertThat(before.onDisk())
+                    .as("stats().onDisk() in bytes before defragment(), after"
+                            + " 4,000 rows of 2,000 random bytes were written and"
+                            + " 3,900 deleted; override givesSpaceBack() if" + " flush() already reclaims the space")
+                    .isGreaterThan(4_000_000);
             Await.result(session.backend().defragment());
             session.flush();
-            assertThat(session.backend().stats().onDisk()).isLessThan(before.onDisk() / 2);
-            assertThat(session.rows()).hasSize(100);
+            long after = session.backend().stats().onDisk();
+            assertThat(after)
+                    .withFailMessage(
+                            "stats().onDisk() was %d bytes before defragment() and %d bytes after it and a flush;"
+                                    + " expected less than half, because 3,900 of 4,000 rows were deleted",
+                            before.onDisk(), after)
+                    .isLessThan(before.onDisk() / 2);
+            assertThat(session.rows()).as("rows left after defragment()").hasSize(100);
         }
     }
 

@@ -38,11 +38,6 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-spi</artifactId>
     </dependency>
-    <!-- bin/kvorumutl, for which the server opens data directories -->
-    <dependency>
-      <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-utl</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -97,7 +92,13 @@
     </dependency>
 
     <!-- The default parts: optional, so that a custom build on this module does not inherit them -->
-    <!-- bin/kvorumctl, which no server needs -->
+    <!-- bin/kvorumutl and bin/kvorumctl, which no server needs -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-utl</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-ctl</artifactId>

@@ -18,6 +18,11 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-ctl</artifactId>
     </dependency>
+    <!-- Only its package "offline" -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-server</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-state</artifactId>

@@ -191,11 +191,20 @@ final class ArchitectureTest {
             .that()
             .resideInAPackage("io.kvorum.utl..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.kvorum.server..", "io.kvorum.engine..")
+            .dependOnClassesThat(resideInAnyPackage("io.kvorum.server..", "io.kvorum.engine..")
+                    .and(not(resideInAnyPackage("io.kvorum.server.offline"))))
             .orShould()
             .dependOnClassesThat()
             .resideInAnyPackage(PLUGINS);
+
+    /** Applications that embed the server do not get the command-line tools. */
+    @ArchTest
+    static final ArchRule theServerKnowsNoCommandLineTool = noClasses()
+            .that()
+            .resideInAPackage("io.kvorum.server..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.kvorum.utl..", "io.kvorum.ctl..");
 
     /** They are the commands of a program that starts in no time. */
     @ArchTest

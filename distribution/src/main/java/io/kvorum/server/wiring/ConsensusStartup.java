@@ -5,6 +5,7 @@ import io.kvorum.engine.Engine;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.member.Handover;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.consensus.Consensus;

@@ -11,6 +11,8 @@ import io.kvorum.server.clients.ServedAddress;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.member.Contexts;
+import io.kvorum.server.peers.Removal;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.SystemClock;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;

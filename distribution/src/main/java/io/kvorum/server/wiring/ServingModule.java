@@ -13,6 +13,8 @@ import io.kvorum.server.clients.ServiceInterceptor;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.peers.PeerInquiry;
+import io.kvorum.server.peers.PeerPortHold;
 import io.kvorum.server.runtime.ClientMemory;
 import io.kvorum.server.runtime.JvmMetrics;
 import io.kvorum.server.runtime.OpenResources;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.server.Kvorum;
+import io.kvorum.server.offline.MemberFiles.FirstState;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.Keyspace;
@@ -11,9 +12,6 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.tck.DirectoryCopy;
-import io.kvorum.utl.member.EndedEarlyException;
-import io.kvorum.utl.member.MemberFiles;
-import io.kvorum.utl.member.MemberFiles.FirstState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

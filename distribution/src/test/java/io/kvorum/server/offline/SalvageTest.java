@@ -11,8 +11,6 @@ import io.kvorum.server.Kvorum;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.tck.DirectoryCopy;
-import io.kvorum.utl.member.MemberFiles;
-import io.kvorum.utl.member.Place;
 import io.kvorum.utl.salvage.Salvage;
 import io.kvorum.utl.salvage.Salvage.Result;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.kvorum.utl.inspect;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.EntryReader;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.state.command.Command;
-import io.kvorum.utl.member.StoppedMember;
 import io.kvorum.utl.source.Source;
 
 /** The entries of a member's log. */

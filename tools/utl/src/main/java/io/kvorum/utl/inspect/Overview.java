@@ -1,10 +1,10 @@
 package io.kvorum.utl.inspect;
 
+import io.kvorum.server.offline.MemberIdentity;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.EntryReader;
 import io.kvorum.state.ReplicatedState;
-import io.kvorum.utl.member.MemberIdentity;
-import io.kvorum.utl.member.StoppedMember;
 import io.kvorum.utl.source.Source;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.kvorum.utl.member;
 
+import io.kvorum.server.offline.MemberFiles.KeptMember;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
-import io.kvorum.utl.member.MemberFiles.KeptMember;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.kvorum.utl.migrate;
 
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.server.offline.SnapshotFile;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -15,7 +16,6 @@ import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.EtcdImage;
 import io.kvorum.state.part.Outcome;
 import io.kvorum.utl.member.BatchedReplay;
-import io.kvorum.utl.source.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.kvorum.utl.salvage;
 
+import io.kvorum.server.offline.SnapshotFile;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -8,7 +9,6 @@ import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.state.etcdfile.EtcdImage;
 import io.kvorum.state.etcdfile.InvalidImageException;
 import io.kvorum.utl.migrate.EtcdMembers;
-import io.kvorum.utl.source.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.kvorum.utl.salvage;
 
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.EntryReader;
-import io.kvorum.utl.member.StoppedMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package io.kvorum.utl.salvage;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.state.schema.EngineRows;
-import io.kvorum.utl.member.StoppedMember;
 import io.kvorum.utl.salvage.LogEvidence.Run;
 import java.util.ArrayList;
 import java.util.Base64;

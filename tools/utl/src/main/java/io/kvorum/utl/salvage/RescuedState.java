@@ -1,6 +1,9 @@
 package io.kvorum.utl.salvage;
 
 import io.kvorum.ctl.command.Versions;
+import io.kvorum.server.offline.MemberFiles.FirstState;
+import io.kvorum.server.offline.MemberFiles.KeptMember;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.KeyRange;
@@ -17,9 +20,6 @@ import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.schema.AppliedRow;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.utl.member.BatchedReplay;
-import io.kvorum.utl.member.MemberFiles.FirstState;
-import io.kvorum.utl.member.MemberFiles.KeptMember;
-import io.kvorum.utl.member.StoppedMember;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,15 +1,15 @@
 package io.kvorum.utl.salvage;
 
+import io.kvorum.server.offline.MemberFiles;
+import io.kvorum.server.offline.MemberFiles.KeptMember;
+import io.kvorum.server.offline.MemberIdentity;
+import io.kvorum.server.offline.Place;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Membership;
-import io.kvorum.utl.member.MemberFiles;
-import io.kvorum.utl.member.MemberFiles.KeptMember;
-import io.kvorum.utl.member.MemberIdentity;
-import io.kvorum.utl.member.Place;
 import io.kvorum.utl.member.SoleMember;
-import io.kvorum.utl.member.StoppedMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

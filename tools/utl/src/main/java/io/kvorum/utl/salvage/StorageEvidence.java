@@ -2,13 +2,13 @@ package io.kvorum.utl.salvage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.schema.EngineRows;
-import io.kvorum.utl.member.StoppedMember;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,8 @@
 package io.kvorum.utl.source;
 
 import io.kvorum.ctl.command.Versions;
+import io.kvorum.server.offline.SnapshotFile;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.StateContext;
@@ -8,7 +10,6 @@ import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.etcdfile.EtcdImage;
 import io.kvorum.state.lease.LeaseTable;
-import io.kvorum.utl.member.StoppedMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

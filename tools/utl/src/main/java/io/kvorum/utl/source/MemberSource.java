@@ -1,5 +1,6 @@
 package io.kvorum.utl.source;
 
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -12,7 +13,6 @@ import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.etcdfile.EtcdFile;
 import io.kvorum.state.lease.LeaseTable;
 import io.kvorum.utl.member.BatchedReplay;
-import io.kvorum.utl.member.StoppedMember;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.kvorum.utl.source;
 
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.lease.LeaseTable;
-import io.kvorum.utl.member.StoppedMember;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,10 @@
 package io.kvorum.utl.source;
 
+import io.kvorum.server.offline.MemberFiles;
+import io.kvorum.server.offline.MemberFiles.Access;
+import io.kvorum.server.offline.Place;
+import io.kvorum.server.offline.SnapshotFile;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.utl.member.MemberFiles;
-import io.kvorum.utl.member.MemberFiles.Access;
-import io.kvorum.utl.member.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

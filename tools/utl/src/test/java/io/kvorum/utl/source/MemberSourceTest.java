@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.memory.MemoryPlugin;
+import io.kvorum.server.offline.MemberIdentity;
+import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -18,8 +20,6 @@ import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.state.ReplicatedState;
-import io.kvorum.utl.member.MemberIdentity;
-import io.kvorum.utl.member.StoppedMember;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;

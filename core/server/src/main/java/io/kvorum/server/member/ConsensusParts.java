@@ -1,0 +1,88 @@
+package io.kvorum.server.member;
+
+import io.kvorum.server.bootstrap.Birth;
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.RequestSizes;
+import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.source.Origin;
+import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.directory.NodeIdentity.Stage;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.spi.consensus.Consensus;
+import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.wal.WalFactory;
+import io.kvorum.spi.wal.WalOpener;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the chosen algorithm, with the log that it may want, for a member of this birth. */
+public record ConsensusParts(Configuration configuration, DataDirectory directory, Birth birth, NodeRuntime runtime) {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsensusParts.class);
+
+    /** Whether the algorithm sends its messages over the chosen transport. */
+    public boolean usesPeers() {
+        return factory().uses().contains(ConsensusFactory.Part.PEERS);
+    }
+
+    private ConsensusFactory factory() {
+        return (ConsensusFactory) configuration.parts().consensus().factory();
+    }
+
+    public Consensus create(StorageBackend storage, PeerTransport peers) {
+        Part part = configuration.parts().consensus();
+        Contexts.ForConsensus context = new Contexts.ForConsensus(
+                runtime,
+                birth.identity().memberId(),
+                birth.identity().clusterId(),
+                birth.bootstrap(),
+                () -> directory.of("consensus"),
+                configuration.parts().wal().map(log -> opener(log, storage)),
+                Optional.of(peers).filter(used -> usesPeers()),
+                birth.identity().stage() != Stage.BEGUN,
+                this::noteFirstPromise);
+        return part.call(() -> factory().create(configuration.of(part), context));
+    }
+
+    private WalOpener opener(Part part, StorageBackend storage) {
+        long recordBytes = RequestSizes.recordBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES));
+        Contexts.ForWal context = new Contexts.ForWal(runtime, directory.of("wal"), recordBytes);
+        configuration.effective().stream()
+                .filter(setting -> setting.origin().source() == Origin.Source.INSTEAD_OF_DEFAULT)
+                .forEach(setting -> LOG.info(
+                        "using --{}={} instead of the default: {}",
+                        setting.name(),
+                        setting.text(),
+                        setting.origin().place()));
+        WalOpener opener = part.call(() -> ((WalFactory) part.factory()).create(configuration.of(part), context));
+        return new DurabilityCheck(
+                replay -> part.call(() -> opener.open(replay)),
+                part.name(),
+                storage,
+                configuration.parts().storage().name());
+    }
+
+    /**
+     * A founder has its members in the log by now, and is started like any other member the next time (C62). Who joins knows
+     * them from others, and may have to ask again.
+     */
+    private void noteFirstPromise() {
+        directory.reach(birth.bootstrap() instanceof Bootstrap.Join ? Stage.PROMISED : Stage.STARTED);
+    }
+
+    /** Whom this member must reach when it has come as far as this membership. */
+    public Membership toReach(Membership applied) {
+        Membership known = Membership.EMPTY;
+        if (birth.bootstrap() instanceof Bootstrap.New founding) {
+            known = founding.membership();
+        } else if (birth.bootstrap() instanceof Bootstrap.Join join) {
+            known = join.known();
+        }
+        return applied.toReach(birth.identity().memberId(), known);
+    }
+}

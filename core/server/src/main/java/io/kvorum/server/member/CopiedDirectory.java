@@ -1,0 +1,49 @@
+package io.kvorum.server.member;
+
+import io.kvorum.spi.ComponentException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A directory's copy among the temporary files, for a part that changes what it opens. */
+record CopiedDirectory(Path path) implements AutoCloseable {
+    /** @throws ComponentException if there is no space for it, or it cannot be read */
+    static CopiedDirectory of(Path directory) {
+        CopiedDirectory copy;
+        try {
+            copy = new CopiedDirectory(Files.createTempDirectory("kvorumutl-"));
+        } catch (IOException failure) {
+            throw failed(directory, failure);
+        }
+        try (Stream<Path> all = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
+            for (Path each : all.skip(1).toList()) {
+                Files.copy(each, copy.path.resolve(directory.relativize(each).toString()));
+            }
+            return copy;
+        } catch (IOException failure) {
+            copy.close();
+            throw failed(directory, failure);
+        }
+    }
+
+    private static ComponentException failed(Path directory, IOException failure) {
+        return new ComponentException(
+                "cannot copy " + directory + " to the temporary directory, which is required to inspect it: " + failure,
+                failure);
+    }
+
+    @Override
+    public void close() {
+        try (Stream<Path> all = Files.walk(path)) {
+            List<Path> deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
+            for (Path each : deepestFirst) {
+                Files.deleteIfExists(each);
+            }
+        } catch (IOException left) {
+            throw new ComponentException("cannot delete the copy in " + path, left);
+        }
+    }
+}

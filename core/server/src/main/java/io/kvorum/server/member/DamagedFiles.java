@@ -1,0 +1,24 @@
+package io.kvorum.server.member;
+
+import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.wal.WalCorruptionException;
+import java.util.Optional;
+
+/** What the operator is told when log or storage found damage, whichever part it is and wherever it was met. */
+final class DamagedFiles {
+    static final String REMEDY =
+            "; replace this member with a new one that has an empty data directory. If it is the only member, restore a backup,"
+                    + " or recover the readable data with 'kvorumutl salvage DATA_DIR --output=NEW_DIR'";
+
+    private DamagedFiles() {}
+
+    /** One sentence with the file, the position and what to do; empty if {@code failure} is about something else. */
+    static Optional<String> sentence(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof StorageCorruptionException || cause instanceof WalCorruptionException) {
+                return Optional.of(cause.getMessage() + REMEDY);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,54 @@
+package io.kvorum.server.member;
+
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.Release;
+import io.kvorum.server.config.setting.FeatureGate;
+import io.kvorum.server.config.setting.FeatureGates;
+import io.kvorum.server.config.setting.TuningSettings;
+import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.storage.StorageBackend;
+
+/** What of etcd's metrics only the whole server knows: its Java, its quota and the size of whatever backend it has. */
+public final class MemberMetrics {
+    private MemberMetrics() {}
+
+    public static void register(Metrics metrics, Configuration configuration, StorageBackend storage) {
+        FeatureGates gates = configuration.get(TuningSettings.FEATURE_GATES);
+        for (FeatureGate gate : FeatureGate.values()) {
+            if (!gate.isInReference()) {
+                continue;
+            }
+            int open = gates.isOpen(gate) ? 1 : 0;
+            metrics.gauge(
+                    "etcd_server_feature_enabled",
+                    "Whether or not a feature is enabled. 1 is enabled, 0 is not.",
+                    () -> open,
+                    "name",
+                    gate.etcdName(),
+                    "stage",
+                    gate.stage().name());
+        }
+        long quota = EngineSettings.quotaBytes(configuration);
+        metrics.gauge(
+                "etcd_server_go_version",
+                "Which Java version server is running with. 1 for 'server_go_version' label with current version.",
+                () -> 1,
+                "server_go_version",
+                Release.javaVersion());
+        metrics.gauge(
+                "kvorum_server_version",
+                "Always 1; the label is Kvorum's own version. etcd_server_version has the version of the API.",
+                () -> 1,
+                "server_version",
+                Release.version());
+        metrics.gauge("etcd_server_quota_backend_bytes", "Current backend storage quota size in bytes.", () -> quota);
+        metrics.gauge(
+                "etcd_mvcc_db_total_size_in_bytes",
+                "Total size of the underlying database physically allocated in bytes.",
+                () -> Math.max(1, storage.stats().onDisk()));
+        metrics.gauge(
+                "etcd_mvcc_db_total_size_in_use_in_bytes",
+                "Total size of the underlying database logically in use in bytes.",
+                () -> Math.max(1, storage.stats().inUse()));
+    }
+}

@@ -1,0 +1,160 @@
+package io.kvorum.server.member;
+
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.RequestSizes;
+import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.directory.StoppedDirectory;
+import io.kvorum.server.offline.MemberFiles.Access;
+import io.kvorum.server.offline.MemberIdentity;
+import io.kvorum.server.offline.StoppedMember;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
+import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.wal.RecordVisitor;
+import io.kvorum.spi.wal.WalCorruptionException;
+import io.kvorum.spi.wal.WalFactory;
+import io.kvorum.spi.wal.WalOpener;
+import io.kvorum.state.ReplicatedState;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The data of one member that does not run. */
+public final class OfflineMember implements StoppedMember {
+    private static final Logger LOG = LoggerFactory.getLogger(OfflineMember.class);
+
+    private final StoppedDirectory directory;
+    private final Configuration configuration;
+    private final Access access;
+    private final OpenResources resources = new OpenResources();
+    private final ThreadedNodeRuntime runtime;
+    private @Nullable StorageBackend storage;
+
+    public OfflineMember(StoppedDirectory directory, Configuration configuration, Access access) {
+        this.directory = resources.opened("data directory", directory);
+        this.configuration = configuration;
+        this.access = access;
+        this.runtime = resources.opened("runtime", new ThreadedNodeRuntime(directory.of("."), 1));
+    }
+
+    public static MemberIdentity identity(NodeIdentity member, String release) {
+        return new MemberIdentity(
+                member.clusterId(),
+                member.memberId(),
+                member.consensus(),
+                member.wal(),
+                member.storage(),
+                member.started(),
+                release);
+    }
+
+    @Override
+    public MemberIdentity identity() {
+        return identity(directory.identity(), directory.release());
+    }
+
+    @Override
+    public ConsensusFactory consensus() {
+        return (ConsensusFactory) configuration.parts().consensus().factory();
+    }
+
+    @Override
+    public Path storageDirectory() {
+        return directory.of("storage");
+    }
+
+    @Override
+    public StorageBackend storage() {
+        if (storage == null) {
+            Part part = configuration.parts().storage();
+            StorageFactory factory = (StorageFactory) part.factory();
+            storage = resources.opened(
+                    "storage",
+                    made(
+                            () -> part.call(() -> access == Access.WRITE
+                                    ? Optional.of(factory.create(configuration.of(part), contextIn(storageDirectory())))
+                                    : factory.view(configuration.of(part), contextIn(storageDirectory()))),
+                            () -> part.call(() ->
+                                    factory.create(configuration.of(part), contextIn(copyOf(storageDirectory()))))));
+        }
+        return storage;
+    }
+
+    private Contexts.ForStorage contextIn(Path place) {
+        return new Contexts.ForStorage(
+                runtime,
+                place,
+                ReplicatedState.keyspaces(),
+                RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
+    }
+
+    @Override
+    public void readLog(RecordVisitor records) {
+        configuration
+                .parts()
+                .wal()
+                .ifPresent(part -> made(
+                        () -> Optional.of(part.call(
+                                        () -> opener(part, directory.of("wal")).view(records)))
+                                .filter(wasRead -> wasRead),
+                        () -> part.call(() -> {
+                            opener(part, copyOf(directory.of("wal")))
+                                    .open(records)
+                                    .close();
+                            return true;
+                        })));
+    }
+
+    @Override
+    public void rescueLog(RecordVisitor records) {
+        configuration
+                .parts()
+                .wal()
+                .ifPresent(part -> made(
+                        () -> Optional.of(part.call(
+                                        () -> opener(part, directory.of("wal")).rescue(records)))
+                                .filter(wasRead -> wasRead),
+                        () -> part.call(() -> {
+                            try {
+                                opener(part, copyOf(directory.of("wal")))
+                                        .open(records)
+                                        .close();
+                            } catch (WalCorruptionException damaged) {
+                                LOG.debug("the log ends there", damaged);
+                            }
+                            return true;
+                        })));
+    }
+
+    private WalOpener opener(Part part, Path place) {
+        long recordBytes = RequestSizes.recordBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES));
+        return ((WalFactory) part.factory())
+                .create(configuration.of(part), new Contexts.ForWal(runtime, place, recordBytes));
+    }
+
+    /** What a part gives of itself; if it cannot be looked at in place, what it makes of a copy. */
+    private <T> T made(Supplier<Optional<T>> inPlace, Supplier<T> ofCopy) {
+        try {
+            return inPlace.get().orElseGet(ofCopy);
+        } catch (RuntimeException failure) {
+            throw Contexts.asComponentException("cannot read the member's data", failure, configuration);
+        }
+    }
+
+    /** It lasts as long as this. */
+    private Path copyOf(Path part) {
+        return resources.opened("copy", CopiedDirectory.of(part)).path();
+    }
+
+    @Override
+    public void close() {
+        resources.close();
+    }
+}

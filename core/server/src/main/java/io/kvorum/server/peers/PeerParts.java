@@ -1,0 +1,102 @@
+package io.kvorum.server.peers;
+
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.setting.ClusterSettings;
+import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.UrlList;
+import io.kvorum.server.config.tls.TlsIdentities;
+import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.peer.PeerContext;
+import io.kvorum.spi.peer.PeerRefusal;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.peer.PeerTransportFactory;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.tls.TlsIdentity;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Makes transports between members from the chosen part: one for the member, and one for a stranger's questions. */
+public record PeerParts(Configuration configuration, Part part) {
+    /** What stands for the id of somebody who has none; never told to anybody. */
+    private static final MemberId STRANGER = new MemberId(-1);
+
+    private static final long NO_CLUSTER = 0;
+
+    public static Optional<PeerParts> of(Configuration configuration) {
+        return configuration.parts().peerTransport().map(part -> new PeerParts(configuration, part));
+    }
+
+    /** For a member that knows who it is. */
+    public PeerTransport create(NodeRuntime runtime, NodeIdentity identity) {
+        TlsIdentities tls = identities();
+        return create(new Context(
+                runtime,
+                identity.memberId(),
+                identity.clusterId(),
+                identity.consensus(),
+                configuration.get(MemberSettings.LISTEN_PEER_URLS).urls(),
+                advertised(),
+                tls.peerPort(),
+                Optional.of(tls.towardsPeers()),
+                SourceAddresses.of(configuration),
+                new RefusedByPeers(runtime)));
+    }
+
+    /** For somebody who asks before it knows its cluster; it listens nowhere and need not be started. */
+    PeerTransport createForStranger(NodeRuntime runtime) {
+        return create(new Context(
+                runtime,
+                STRANGER,
+                NO_CLUSTER,
+                configuration.parts().consensus().name(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.of(identities().towardsPeers()),
+                SourceAddresses.of(configuration),
+                new RefusedByPeers(runtime)));
+    }
+
+    private TlsIdentities identities() {
+        return new TlsIdentities(configuration.values(), configuration.dataDirectory());
+    }
+
+    /** The default is nobody's word, and leads others to themselves. */
+    private List<String> advertised() {
+        UrlList urls = configuration.get(ClusterSettings.INITIAL_ADVERTISE_PEER_URLS);
+        boolean said =
+                !ClusterSettings.INITIAL_ADVERTISE_PEER_URLS.defaultValue().equals(Optional.of(urls));
+        return said ? urls.urls() : List.of();
+    }
+
+    private PeerTransport create(PeerContext context) {
+        return part.call(() -> ((PeerTransportFactory) part.factory()).create(configuration.of(part), context));
+    }
+
+    private record Context(
+            NodeRuntime runtime,
+            MemberId memberId,
+            long clusterId,
+            String consensus,
+            List<String> listenUrls,
+            List<String> advertisedUrls,
+            Optional<TlsIdentity> serverIdentity,
+            Optional<TlsIdentity> clientIdentity,
+            SourceAddresses sources,
+            Consumer<PeerRefusal> refusals)
+            implements PeerContext {
+        @Override
+        public Optional<InetAddress> localAddressTowards(InetAddress remote) {
+            return sources.towards(remote);
+        }
+
+        @Override
+        public void onRefused(PeerRefusal refusal) {
+            refusals.accept(refusal);
+        }
+    }
+}

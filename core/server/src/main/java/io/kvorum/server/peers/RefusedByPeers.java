@@ -1,0 +1,61 @@
+package io.kvorum.server.peers;
+
+import io.kvorum.spi.peer.PeerRefusal;
+import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * What a member does when others refuse to talk to it: it goes when its cluster has removed it (C66), a moment later, and else says once
+ * what does not fit and stays, since an operator can put it right (C65). Any thread.
+ */
+final class RefusedByPeers implements Consumer<PeerRefusal> {
+    private static final Logger LOG = LoggerFactory.getLogger(RefusedByPeers.class);
+    private static final int SAID_MAX = 1_000;
+
+    private static final Duration DELAY = Duration.ofSeconds(2);
+
+    private final NodeRuntime runtime;
+    private final Lane lane;
+    private final Set<PeerRefusal> said = ConcurrentHashMap.newKeySet();
+
+    RefusedByPeers(NodeRuntime runtime) {
+        this.runtime = runtime;
+        this.lane = runtime.lane("refusals", 16);
+    }
+
+    @Override
+    public void accept(PeerRefusal refusal) {
+        if (refusal.reason() == PeerRefusal.Reason.REMOVED) {
+            // Whoever asked for the removal may ask here, and is answered first.
+            runtime.schedule(lane, DELAY, () -> runtime.halt(Removal.REASON, null));
+        } else if (said.size() < SAID_MAX && said.add(refusal)) {
+            LoggingEventBuilder warning = LOG.atWarn().addKeyValue("details", refusal.sentence());
+            if (refusal.reason() == PeerRefusal.Reason.CLUSTER_MISMATCH) {
+                // Startup scripts such as Bitnami's look for this field of etcd's JSON log.
+                warning = warning.addKeyValue("error", "cluster ID mismatch");
+            }
+            warning.log(message(refusal.reason()));
+        }
+    }
+
+    private static String message(PeerRefusal.Reason reason) {
+        return switch (reason) {
+            case CLUSTER_MISMATCH ->
+                "request cluster ID mismatch: a peer belongs to a different cluster; check the peer"
+                        + " URLs and --initial-cluster-token of both members";
+            case CONSENSUS_MISMATCH ->
+                "a peer runs a different consensus algorithm; start both members with the same --consensus";
+            case VERSION ->
+                "a peer supports no peer protocol version that this member supports; run releases that"
+                        + " are closer to each other";
+            case REMOVED -> Removal.REASON;
+        };
+    }
+}

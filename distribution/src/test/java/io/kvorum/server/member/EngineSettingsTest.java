@@ -1,0 +1,23 @@
+package io.kvorum.server.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.server.bootstrap.Settings;
+import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.spi.MemberId;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class EngineSettingsTest {
+    private static final NodeIdentity IDENTITY =
+            new NodeIdentity(1, new MemberId(2), "raft", "chronicle", "mapdb", NodeIdentity.Stage.STARTED);
+
+    @ParameterizedTest
+    @CsvSource({"3,10", "4,4", "31,31", "32,10"})
+    void r238_anEffortThatBcryptDoesNotKnowIsTheUsualOne(int asked, int counts) {
+        assertThat(EngineSettings.of(Settings.of("--bcrypt-cost=" + asked), IDENTITY)
+                        .authentication()
+                        .passwordCost())
+                .isEqualTo(counts);
+    }
+}

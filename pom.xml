@@ -129,7 +129,6 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <jjwt.version>0.13.0</jjwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <asm.version>9.11.1</asm.version>
     <ratis.version>3.2.2</ratis.version>
     <postgresql.version>42.7.12</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
@@ -435,11 +434,6 @@
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>${snakeyaml.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

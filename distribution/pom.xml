@@ -46,12 +46,6 @@
       <groupId>com.google.inject</groupId>
       <artifactId>guice</artifactId>
     </dependency>
-    <!-- For "kvorum prepare". Optional, so that a program that embeds the server keeps its own version -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <optional>true</optional>
-    </dependency>
     <!-- Notices to systemd: the JDK has no datagram sockets in the file system -->
     <dependency>
       <groupId>io.netty</groupId>
@@ -428,6 +422,17 @@
                       <type>directory</type>
                       <includes>etc/**</includes>
                       <conffile>true</conffile>
+                    </data>
+                    <data>
+                      <src>${project.basedir}/src/main/conf/jvm.options</src>
+                      <type>file</type>
+                      <dst>/etc/kvorum/jvm.options</dst>
+                      <conffile>true</conffile>
+                    </data>
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/share/kvorum/conf</linkName>
+                      <linkTarget>/etc/kvorum</linkTarget>
                     </data>
                     <data>
                       <type>link</type>

@@ -42,12 +42,6 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Optional for the distribution, all of whose classes the tests of signatures load -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-ctl</artifactId>

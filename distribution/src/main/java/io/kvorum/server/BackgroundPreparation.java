@@ -5,8 +5,11 @@ import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.wiring.Node;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,12 +73,23 @@ final class BackgroundPreparation {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLISECONDS);
             }
             if (Files.getFileStore(home.resolve("lib")).getUsableSpace() > DISK_BYTES_FREE) {
-                prepare();
+                prepareExclusively();
             }
         } catch (IOException failure) {
             LOG.atInfo().addKeyValue("reason", failure.toString()).log("failed to prepare fast startup");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Several members may run from one installation, as in {@code local-cluster}; only one of them builds the cache. */
+    private void prepareExclusively() throws IOException, InterruptedException {
+        Path lockFile = home.resolve("lib/prepared.lock");
+        try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock lock = channel.tryLock()) {
+            if (lock != null) {
+                prepare();
+            }
         }
     }
 

@@ -5,7 +5,6 @@ import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.plugin.InstalledPlugins;
-import io.kvorum.server.preparation.LibraryJar;
 import io.kvorum.server.preparation.Training;
 import io.kvorum.server.wiring.Node;
 import io.kvorum.spi.ComponentException;
@@ -21,40 +20,32 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps of {@code kvorum prepare}, which the launcher runs one after the other: {@code prepare jar SERVER MERGED} writes one jar
- * in the place of many, {@code prepare training} starts a member in a temporary directory and uses it, while the JVM notes what it
- * needs to know at the next start. {@code prepare basics} does the same without TLS, the v2 API and other members.
- * Both take settings of the server.
+ * The training run of {@code kvorum prepare}. The launcher calls {@code prepare training [SETTINGS]}, which starts a member in a
+ * temporary directory and sends requests to it while the JVM records the classes that it loads.
  */
 final class PrepareCommand {
     static final String NAME = "prepare";
 
-    private static final String BASICS = "basics";
     private static final String TRAINING = "training";
 
     private PrepareCommand() {}
 
-    /** Runs one step. Blocks some seconds. */
+    /** Blocks for several seconds. */
     static void run(List<String> arguments) {
+        if (arguments.isEmpty() || !arguments.get(0).equals(TRAINING)) {
+            throw new ComponentException("prepare must be run through the launcher script: bin/kvorum prepare");
+        }
         try {
-            if (arguments.size() == 3 && arguments.get(0).equals("jar")) {
-                LibraryJar.write(Path.of(arguments.get(1)), Path.of(arguments.get(2)));
-            } else if (!arguments.isEmpty() && List.of(BASICS, TRAINING).contains(arguments.get(0))) {
-                train(arguments.subList(1, arguments.size()), arguments.get(0).equals(TRAINING));
-            } else {
-                throw new ComponentException(
-                        "prepare accepts only server settings as arguments, and must be run through the"
-                                + " kvorum launcher script");
-            }
+            train(arguments.subList(1, arguments.size()));
         } catch (IOException | GeneralSecurityException failure) {
             throw new ComponentException("cannot prepare fast startup: " + failure, failure);
         }
     }
 
     /** Starts the member as {@link Main} does: what a start does in another way would be new to the JVM at each one. */
-    private static void train(List<String> given, boolean whole) throws IOException, GeneralSecurityException {
+    private static void train(List<String> given) throws IOException, GeneralSecurityException {
         Path directory = Files.createTempDirectory("kvorum-training-");
-        String urls = "http://127.0.0.1:0" + (whole ? ",https://127.0.0.1:0" : "");
+        String urls = "http://127.0.0.1:0,https://127.0.0.1:0";
         Map<String, String> settings = new LinkedHashMap<>(Map.of(
                 "data-dir",
                 directory.resolve("data").toString(),
@@ -63,9 +54,9 @@ final class PrepareCommand {
                 "advertise-client-urls",
                 urls,
                 "auto-tls",
-                String.valueOf(whole),
+                "true",
                 "enable-v2",
-                String.valueOf(whole),
+                "true",
                 "listen-peer-urls",
                 "http://127.0.0.1:0",
                 "warm-up",
@@ -85,7 +76,7 @@ final class PrepareCommand {
             Training.run(member.clientUrls().stream().map(URI::create).toList());
         }
         trainRestart(start.configuration());
-        if (whole && start.configuration().parts().peerTransport().isPresent()) {
+        if (start.configuration().parts().peerTransport().isPresent()) {
             trainCluster(directory);
         }
         Kvorum.deleteTree(directory);

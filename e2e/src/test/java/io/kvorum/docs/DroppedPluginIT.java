@@ -40,10 +40,8 @@ final class DroppedPluginIT {
     void unpack() throws IOException {
         assumeTrue(Files.isDirectory(PACKAGED.resolve("lib")), "the server is not packaged");
         home = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "unpacked-");
-        Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("plugins"));
-        Files.copy(PACKAGED.resolve("bin/kvorum"), home.resolve("bin/kvorum"));
-        assertThat(home.resolve("bin/kvorum").toFile().setExecutable(true)).isTrue();
+        PackagedServer.copyLauncherTo(home);
         Files.createSymbolicLink(home.resolve("lib"), PACKAGED.resolve("lib"));
     }
 

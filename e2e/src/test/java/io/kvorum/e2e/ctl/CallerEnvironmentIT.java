@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real process in a script: its variables, locale, terminal and output, and the programs that it starts. */
@@ -57,16 +58,16 @@ final class CallerEnvironmentIT {
 
     /** Includes what a shell drops (names with dots, exported functions) or adds (PWD), and bytes that are not UTF-8. */
     @ParameterizedTest
-    @ValueSource(strings = {"LC_ALL=C", "LANG=POSIX"})
-    void aProgramGetsTheEnvironmentOfTheCaller(String locale) throws IOException {
+    @CsvSource({"LC_ALL=C, lock", "LANG=POSIX, lo"})
+    void aProgramGetsTheEnvironmentOfTheCaller(String locale, String command) throws IOException {
         run("""
                 with() {
                   env -i PATH="$PATH" ETCDCTL_ENDPOINTS="$ETCDCTL_ENDPOINTS" ETCDCTL_DIAL_TIMEOUT=60s %s folder=/data name=n \\
                     a.b=1 'BASH_FUNC_job%%%%=() { true; }' "bytes=$(printf 'é\\377')" empty= "$@"
                 }
                 with env >direct
-                with kvorumctl lock environment -- env >locked
-                """.formatted(locale));
+                with kvorumctl %s environment -- env >locked
+                """.formatted(locale, command));
         assertThat(Files.readAllLines(directory.resolve("locked"), ISO_8859_1))
                 .filteredOn(line -> !line.startsWith("ETCD_LOCK_"))
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(directory.resolve("direct"), ISO_8859_1));
@@ -77,7 +78,8 @@ final class CallerEnvironmentIT {
     @ValueSource(strings = {"kvorum", "kvorumctl", "kvorumutl", "local-cluster", "../../../../kvorum"})
     void noLauncherOverwritesAVariable(String launcher) throws IOException {
         Path home = Files.createDirectories(directory.resolve("distribution/target/kvorum-1"));
-        run("mkdir jdk jdk/bin && cp -r " + BIN + " " + home + " && cp " + BIN + "/../../../../kvorum . && mkdir "
+        run("mkdir jdk jdk/bin && cp -r " + BIN + " " + BIN + "/../conf " + home + " && cp " + BIN
+                + "/../../../../kvorum . && mkdir "
                 + home + "/lib && printf '#!/bin/sh\\nenv >>%s/seen\\n' " + directory
                 + " >jdk/bin/java && chmod +x jdk/bin/java");
         Path script = home.resolve("bin").resolve(launcher);

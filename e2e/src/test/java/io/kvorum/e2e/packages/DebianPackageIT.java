@@ -43,6 +43,7 @@ final class DebianPackageIT {
             machine.run("test -e /usr/share/man/man1/kvorumutl.1");
 
             machine.run("echo 'max-txn-ops: 200' >> /etc/kvorum/kvorum.yml");
+            machine.run("echo -Dedited=yes >> /etc/kvorum/jvm.options");
             machine.run(NEXT_RELEASE);
             machine.run("dpkg --install /packages/next.deb");
             assertThat(machine.run("systemctl show --property=MainPID --value kvorum"))
@@ -50,10 +51,12 @@ final class DebianPackageIT {
                     .isNotEqualTo(first);
             assertThat(machine.run("kvorumctl get --print-value-only kept")).isEqualTo("yes");
             assertThat(machine.run("tail -n 1 /etc/kvorum/kvorum.yml")).isEqualTo("max-txn-ops: 200");
+            assertThat(machine.run("ps -ww -o args= -p $(systemctl show --property=MainPID --value kvorum)"))
+                    .contains("-Dedited=yes");
 
             machine.run("dpkg --remove kvorum");
             assertThat(machine.run("systemctl is-active kvorum || true")).isEqualTo("inactive");
-            assertThat(machine.run("ls /var/lib/kvorum /etc/kvorum")).contains("member", "kvorum.yml");
+            assertThat(machine.run("ls /var/lib/kvorum /etc/kvorum")).contains("member", "kvorum.yml", "jvm.options");
             machine.run("test ! -e /var/cache/kvorum");
 
             machine.run("dpkg --purge kvorum");

@@ -42,6 +42,7 @@ final class ImageIT {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve("var/lib/kvorum"))))
                 .isEqualTo("rwxrwxrwx");
         assertThat(files.resolve("opt/kvorum/lib")).isDirectoryContaining("glob:**/kvorum-engine-*.jar");
+        assertThat(files.resolve("opt/kvorum/conf/jvm.options")).isNotEmptyFile();
         assertThat(files.resolve("app")).doesNotExist();
     }
 

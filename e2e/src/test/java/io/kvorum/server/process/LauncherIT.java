@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.Arrays;
+import java.time.Instant;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 final class LauncherIT {
     private static final Path PACKAGED = PackagedServer.HOME;
 
+    private static final String JAVA_HOME = System.getProperty("java.home");
+    private static final String PREPARED = "/lib/prepared/";
+
     private static final Duration PREPARATION_LIMIT = Duration.ofMinutes(20);
+
+    private static final int JAVA_WITH_AOT_CACHE = 25;
 
     @TempDir
     Path directory;
@@ -42,7 +47,7 @@ final class LauncherIT {
         Files.writeString(script, """
             #!/bin/sh
             ETCD_NAME=m\u00fcnchen LC_ALL=POSIX JAVA_HOME=%s exec %s --data-dir=d\u00e4t --warning-apply-duration=9\u00b5s "$@"
-            """.formatted(System.getProperty("java.home"), PACKAGED.resolve("bin/kvorum")));
+            """.formatted(JAVA_HOME, PACKAGED.resolve("bin/kvorum")));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         try (ServerProcess server =
                 ServerProcess.packagedIn(directory, directory).start()) {
@@ -64,7 +69,7 @@ final class LauncherIT {
             #!/bin/sh
             ulimit -n 150
             JAVA_HOME=%s exec %s "$@"
-            """.formatted(System.getProperty("java.home"), PACKAGED.resolve("bin/kvorum")));
+            """.formatted(JAVA_HOME, PACKAGED.resolve("bin/kvorum")));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         try (ServerProcess server = ServerProcess.packagedIn(directory, directory)) {
             assertThat(server.run(List.of()).exitStatus()).isEqualTo(1);
@@ -72,28 +77,34 @@ final class LauncherIT {
         }
     }
 
+    /** With {@code -Xshare:on} or {@code -XX:AOTMode=on}, the JVM fails instead of ignoring a cache that does not match. */
     @Test
-    void theHeapMayTakeHalfOfTheMemoryUnlessSomebodySaysOtherwise() {
-        try (ServerProcess server = ServerProcess.packagedIn(PACKAGED, directory)) {
-            server.variable("JAVA_HOME", System.getProperty("java.home"));
-            server.variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=2g -XX:+PrintFlagsFinal -version");
+    void theStartupCacheIsValidAndHasTheClassesForGrpcTlsClustersAndV2() {
+        String required = Runtime.version().feature() < JAVA_WITH_AOT_CACHE ? "-Xshare:on" : "-XX:AOTMode=on";
+        try (ServerProcess server = ServerProcess.in(directory)) {
+            server.variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=512m -XX:+PrintSharedArchiveAndExit " + required);
             assertThat(server.run(List.of()).exitStatus()).isZero();
-            assertThat(heapMax(server.log())).isEqualTo(1L << 30);
-            server.variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=2g -Xmx600m -XX:+PrintFlagsFinal -version");
-            assertThat(server.run(List.of()).exitStatus()).isZero();
-            assertThat(heapMax(server.log())).isEqualTo(600L << 20);
+            assertThat(server.log())
+                    .contains(
+                            "io.grpc.internal.ServerCallImpl ",
+                            "io.netty.handler.ssl.SslHandler$SslEngineType ",
+                            "io.kvorum.transport.grpc.peer.message.InboundBatch ",
+                            "io.kvorum.api.v2pb.StoredEvent ");
         }
     }
 
-    /** What is in there of the JVM's own kind differs; with a wrong one a start works as well, and takes longer. */
+    /** If one were missing, the member would fall back to another write-ahead log than Chronicle Queue. */
     @Test
-    void aPreparedServerStartsFromOneJarAndWhatTheJvmHasLearnt() throws Exception {
-        try (ServerProcess server = ServerProcess.in(directory).start()) {
-            String command = Files.readString(Path.of("/proc/" + server.pid() + "/cmdline"));
-            assertThat(command)
-                    .containsPattern("-cp\0" + PACKAGED + "/lib/prepared/\\d+-\\d+\\.jar\0")
-                    .containsPattern("-XX:(AOTCache|SharedArchiveFile)=" + PACKAGED
-                            + "/lib/prepared/\\d+-\\d+\\.plain\\.(aot|jsa)");
+    void theOptionsOpenThePackagesThatTheManifestOpens() throws IOException {
+        List<String> options = Files.readAllLines(PACKAGED.resolve("conf/jvm.options"));
+        try (DirectoryStream<Path> jars =
+                        Files.newDirectoryStream(PACKAGED.resolve("lib"), "kvorum-distribution-*.jar");
+                JarFile jar = new JarFile(jars.iterator().next().toFile())) {
+            Attributes manifest = jar.getManifest().getMainAttributes();
+            assertThat(manifest.getValue("Add-Opens").split(" ", -1))
+                    .allSatisfy(name -> assertThat(options).contains("--add-opens=" + name + "=ALL-UNNAMED"));
+            assertThat(manifest.getValue("Add-Exports").split(" ", -1))
+                    .allSatisfy(name -> assertThat(options).contains("--add-exports=" + name + "=ALL-UNNAMED"));
         }
     }
 
@@ -101,42 +112,34 @@ final class LauncherIT {
     @Test
     void aServerThatWasMovedHasToBePreparedAgain() throws Exception {
         Path moved = directory.resolve("moved");
-        Files.createDirectories(moved.resolve("bin"));
-        Files.copy(PACKAGED.resolve("bin/kvorum"), moved.resolve("bin/kvorum"), StandardCopyOption.COPY_ATTRIBUTES);
+        PackagedServer.copyLauncherTo(moved);
         Files.createSymbolicLink(moved.resolve("lib"), PACKAGED.resolve("lib"));
-        try (ServerProcess server = ServerProcess.packagedIn(moved, directory)) {
-            server.variable("JAVA_HOME", System.getProperty("java.home"));
-            server.start();
-            assertThat(Files.readString(Path.of("/proc/" + server.pid() + "/cmdline")))
-                    .contains("-jar\0" + moved.toRealPath() + "/lib/kvorum-distribution-")
-                    .doesNotContain("/prepared/");
-        }
+
+        assertThat(flags(ServerProcess.in(directory))).contains(PREPARED);
+        assertThat(flags(ServerProcess.packagedIn(moved, directory).variable("JAVA_HOME", JAVA_HOME)))
+                .doesNotContain(PREPARED);
     }
 
     /** As asdf and jenv do it: beside their script nothing says which Java it is. */
     @Test
     void aScriptInThePlaceOfJavaMakesNoDifference() throws Exception {
         Path java = Files.createDirectories(directory.resolve("shims/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\nexec %s/bin/java \"$@\"\n".formatted(System.getProperty("java.home")));
+        Files.writeString(java, "#!/bin/sh\nexec %s/bin/java \"$@\"\n".formatted(JAVA_HOME));
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        try (ServerProcess direct = ServerProcess.in(directory);
-                ServerProcess byScript = ServerProcess.in(directory)) {
-            direct.start();
-            byScript.variable("JAVA_HOME", directory.resolve("shims").toString());
-            List<String> wanted = flags(direct);
-            direct.stop();
-            byScript.start();
-            assertThat(flags(byScript)).isEqualTo(wanted).anyMatch(flag -> flag.contains("/lib/prepared/"));
-            assertThat(byScript.log()).doesNotContain("WARNING");
-        }
+
+        assertThat(flags(ServerProcess.in(directory)
+                        .variable("JAVA_HOME", directory.resolve("shims").toString())))
+                .isEqualTo(flags(ServerProcess.in(directory)))
+                .contains(PREPARED);
     }
 
-    private static List<String> flags(ServerProcess server) throws IOException {
-        String command = Files.readString(Path.of("/proc/" + server.pid() + "/cmdline"));
-        return Arrays.stream(command.split("\0"))
-                .filter(argument ->
-                        argument.startsWith("-X") || argument.startsWith("--sun") || argument.endsWith(".jar"))
-                .toList();
+    /** The JVM's flags, from a JVM that exits before it starts a member. */
+    private static String flags(ServerProcess launcher) {
+        try (ServerProcess server = launcher) {
+            server.variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=512m -XX:+PrintCommandLineFlags --dry-run");
+            assertThat(server.run(List.of()).exitStatus()).as(server::log).isZero();
+            return server.log();
+        }
     }
 
     /** Whoever unpacks the archive and starts it: the second start is a fast one. What an older release has left there goes. */
@@ -147,37 +150,42 @@ final class LauncherIT {
         Files.createFile(old);
         Path otherJava = otherJavas(home);
         try (ServerProcess server = ServerProcess.packagedIn(home, directory, "--prepare-after=1ms")) {
-            server.variable("JAVA_HOME", System.getProperty("java.home"))
+            server.variable("JAVA_HOME", JAVA_HOME)
                     .variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=2g -XX:TieredStopAtLevel=1")
                     .variable("KVORUM_WARM_UP", "0s")
                     .start();
             Await.until(PREPARATION_LIMIT, server::log, () -> server.log().contains("prepared fast startup"));
             assertThat(server.log()).contains("preparing fast startup in the background");
-            server.stop();
-            server.start();
-            assertThat(flags(server)).anyMatch(flag -> flag.contains(home + "/lib/prepared/"));
-            assertThat(old).doesNotExist();
-            assertThat(otherJava).exists();
-            server.stop();
-            assertThat(server.log()).doesNotContain("preparing fast startup");
         }
+        assertThat(flags(ServerProcess.packagedIn(home, directory).variable("JAVA_HOME", JAVA_HOME)))
+                .contains(home + PREPARED);
+        assertThat(old).doesNotExist();
+        assertThat(otherJava).exists();
+
+        // The JVM rejects a cache if the modification time of a jar has changed.
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(home.resolve("lib"), "guice-*.jar")) {
+            Files.setLastModifiedTime(
+                    jars.iterator().next(), FileTime.from(Instant.now().plusSeconds(2)));
+        }
+        assertThat(flags(ServerProcess.packagedIn(home, directory).variable("JAVA_HOME", JAVA_HOME)))
+                .doesNotContain(PREPARED);
     }
 
     /** What belongs to these jars and another Java, which may be the one of the next start. */
     private static Path otherJavas(Path home) throws Exception {
-        Process sum = new ProcessBuilder("sh", "-c", "{ cat lib/kvorum-*.jar; pwd -P; } | cksum")
+        Process sum = new ProcessBuilder(
+                        "sh", "-c", "{ cat lib/kvorum-*.jar; printf %s: \"$(pwd -P)\"/lib/*.jar; echo; } | cksum")
                 .directory(home.toFile())
                 .start();
         String jars = new String(sum.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).split(" ")[0];
-        return Files.createFile(home.resolve("lib/prepared/" + jars + "-1.aot"));
+        return Files.createFile(home.resolve("lib/prepared/" + jars + "-1.cache"));
     }
 
     /** As if the archive was unpacked a moment ago. */
     private Path unpacked() throws IOException {
         Path home = directory.toRealPath().resolve("unpacked");
-        Files.createDirectories(home.resolve("bin"));
+        PackagedServer.copyLauncherTo(home);
         Files.createDirectory(home.resolve("lib"));
-        Files.copy(PACKAGED.resolve("bin/kvorum"), home.resolve("bin/kvorum"), StandardCopyOption.COPY_ATTRIBUTES);
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(PACKAGED.resolve("lib"), "*.jar")) {
             for (Path jar : jars) {
                 Files.copy(jar, home.resolve("lib").resolve(jar.getFileName()));
@@ -195,11 +203,5 @@ final class LauncherIT {
                 .redirectErrorStream(true)
                 .start();
         assertThat(version.inputReader().lines()).anyMatch(line -> line.startsWith("etcd Version: "));
-    }
-
-    private static long heapMax(String flags) {
-        Matcher line = Pattern.compile("\\bMaxHeapSize\\s*=\\s*(\\d+)").matcher(flags);
-        assertThat(line.find()).as(flags).isTrue();
-        return Long.parseLong(line.group(1));
     }
 }

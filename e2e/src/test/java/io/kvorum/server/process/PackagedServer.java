@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,14 @@ public final class PackagedServer {
     private static boolean prepared;
 
     private PackagedServer() {}
+
+    /** Copies {@code bin/kvorum} and its JVM options to another installation, whose {@code lib} the caller provides. */
+    public static void copyLauncherTo(Path home) throws IOException {
+        for (String file : List.of("bin/kvorum", "conf/jvm.options")) {
+            Files.createDirectories(home.resolve(file).getParent());
+            Files.copy(HOME.resolve(file), home.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
 
     /** The launcher; empty before packaging. */
     static synchronized Optional<Path> launcher() {

@@ -1,0 +1,105 @@
+package io.kvorum.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How {@code bin/kvorum} passes options to a JVM, which prints them and exits without starting a member. */
+final class LauncherTest {
+    private static final Path LAUNCHER = Path.of("src/main/launcher/kvorum");
+    private static final Path OPTIONS = Path.of("src/main/conf/jvm.options");
+
+    @TempDir
+    Path directory;
+
+    private Path home;
+    private Path options;
+
+    @BeforeEach
+    void install() throws IOException {
+        home = directory.toRealPath().resolve("with space");
+        Files.copy(LAUNCHER, Files.createDirectories(home.resolve("bin")).resolve("kvorum"));
+        options =
+                Files.copy(OPTIONS, Files.createDirectory(home.resolve("conf")).resolve("jvm.options"));
+    }
+
+    @Test
+    void theLauncherAndItsOptionsStayShort() throws IOException {
+        assertThat(Files.readAllLines(LAUNCHER))
+                .hasSizeLessThanOrEqualTo(100)
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(140));
+        assertThat(Files.readAllLines(OPTIONS))
+                .filteredOn(line -> line.startsWith("-"))
+                .hasSizeBetween(1, 15);
+    }
+
+    @Test
+    void theHeapIsHalfOfTheMemoryUnlessXmxIsSet() throws Exception {
+        assertThat(launch(0, "-XX:MaxRAM=2g")).contains("-XX:MaxHeapSize=" + (1 << 30), "-XX:+UseSerialGC");
+        assertThat(launch(0, "-XX:MaxRAM=2g -Xmx64m")).contains("-XX:MaxHeapSize=" + (64 << 20));
+    }
+
+    @Test
+    void theVariableCanChooseAnotherCollector() throws Exception {
+        assertThat(launch(0, "-XX:-UseSerialGC -XX:+UseG1GC")).contains("-XX:+UseG1GC", "-XX:-UseSerialGC");
+    }
+
+    @Test
+    void theFileMayHaveAByteOrderMarkAndWindowsLineEndings() throws Exception {
+        Files.writeString(options, "\ufeff-Dfirst=1\r\n\r\n  # -Dcomment=2\r\n  -Dwords=a * b \r\n-Dlast=3");
+
+        assertThat(launch(0, ""))
+                .contains("first = 1\n", "words = a * b\n", "last = 3\n", "kvorum.home = " + home + "\n")
+                .doesNotContain("comment =");
+    }
+
+    @Test
+    void theFileMayBeEmpty() throws Exception {
+        Files.writeString(options, "");
+
+        assertThat(launch(0, "-Dgiven=1")).contains("given = 1\n");
+    }
+
+    @Test
+    void aMissingFileIsReported() throws Exception {
+        Files.delete(options);
+
+        assertThat(launch(1, "")).startsWith("kvorum: cannot read " + options).hasLineCount(1);
+    }
+
+    @Test
+    void aLineThatIsNoOptionIsReported() throws Exception {
+        Files.writeString(options, "-Xss1m\nXmx1g\n");
+
+        assertThat(launch(1, "")).startsWith("kvorum: " + options + " has a line that is not a JVM option");
+    }
+
+    private String launch(int expectedStatus, String javaOptions) throws Exception {
+        Path log = directory.resolve("log");
+        ProcessBuilder builder = new ProcessBuilder(
+                        List.of("sh", home.resolve("bin/kvorum").toString()))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment()
+                .put(
+                        "KVORUM_JAVA_OPTS",
+                        javaOptions + " -XX:+PrintCommandLineFlags -XshowSettings:properties -version");
+        Process process = builder.start();
+        try {
+            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        String output = Files.readString(log);
+        assertThat(process.exitValue()).as(output).isEqualTo(expectedStatus);
+        return output;
+    }
+}

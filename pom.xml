@@ -43,6 +43,7 @@
     <module>core/engine</module>
     <module>core/server</module>
     <module>core/memory</module>
+    <module>core/formats</module>
     <module>core/tls</module>
     <module>core/transport-netty</module>
 
@@ -259,6 +260,11 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-formats</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

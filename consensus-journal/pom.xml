@@ -19,6 +19,10 @@
       <artifactId>kvorum-spi</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
@@ -107,7 +111,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>postgresql</includeArtifactIds>
+              <includeArtifactIds>kvorum-formats,postgresql</includeArtifactIds>
               <outputDirectory>${project.build.directory}/plugin</outputDirectory>
             </configuration>
           </execution>

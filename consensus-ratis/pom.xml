@@ -19,6 +19,10 @@
       <artifactId>kvorum-spi</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
     </dependency>
@@ -67,7 +71,7 @@
 
   <build>
     <plugins>
-      <!-- target/plugin is a folder as plugins/ of a server takes it: this jar, and Ratis -->
+      <!-- target/plugin is a folder as plugins/ of a server takes it: this jar, kvorum-formats and Ratis -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -96,7 +100,9 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeGroupIds>org.apache.ratis</includeGroupIds>
+              <includeScope>runtime</includeScope>
+              <includeGroupIds>io.kvorum,org.apache.ratis</includeGroupIds>
+              <excludeArtifactIds>kvorum-spi</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/plugin</outputDirectory>
             </configuration>
           </execution>

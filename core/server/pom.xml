@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
       <artifactId>kvorum-tls</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,10 @@
       <artifactId>kvorum-spi</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

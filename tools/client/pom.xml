@@ -29,6 +29,10 @@
       <artifactId>kvorum-spi</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>

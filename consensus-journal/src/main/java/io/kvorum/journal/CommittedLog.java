@@ -105,7 +105,7 @@ final class CommittedLog {
             case COMMAND -> new CommittedEntry.Command(index, term, entry.payload());
             case BLANK -> new CommittedEntry.Blank(index, term);
             case MEMBERSHIP -> {
-                MembershipCodec.Change change = MembershipCodec.decodeChange(entry.payload());
+                MembershipEntry change = MembershipEntry.decode(entry.payload());
                 setMembership(change.membership());
                 yield new CommittedEntry.MembershipChanged(index, term, change.membership(), change.context());
             }

@@ -32,7 +32,7 @@ record PendingBatch(Batch batch, List<JournalEntry> entries, boolean opensEpoch)
                         JournalEntry.Kind.MEMBERSHIP,
                         self.value(),
                         -1,
-                        MembershipCodec.encode(new MembershipCodec.Change(founders, Bytes.EMPTY))))
+                        new MembershipEntry(founders, Bytes.EMPTY).encode()))
                 .orElseGet(() -> new JournalEntry(JournalEntry.Kind.BLANK, self.value(), -1, Bytes.EMPTY));
         return of(head.epoch(), head.token(), head.last() + 1, List.of(entry), true);
     }
@@ -74,7 +74,7 @@ record PendingBatch(Batch batch, List<JournalEntry> entries, boolean opensEpoch)
                         members -> entries.add(entry(
                                 JournalEntry.Kind.MEMBERSHIP,
                                 proposal,
-                                MembershipCodec.encode(new MembershipCodec.Change(members, proposal.payload())))),
+                                new MembershipEntry(members, proposal.payload()).encode())),
                         () -> refuse.accept(proposal, "the change does not apply to the current membership"));
                 changes = changed.isPresent();
             }

@@ -77,7 +77,7 @@ final class SnapshotInstaller {
             return;
         }
         SnapshotMeta meta =
-                MembershipCodec.decodeSnapshot(newest.get().description()).meta();
+                SnapshotDescription.decode(newest.get().description()).meta();
         LOG.info("installing the snapshot of entry {}, {} bytes, from the journal", meta.index(), meta.bytes());
         boolean taken = machine.lane().offer(() -> next(newest.get(), meta, machine.beginInstall(meta)));
         if (!taken) {
@@ -93,7 +93,7 @@ final class SnapshotInstaller {
     private void fetch(StoredSnapshot stored, SnapshotMeta meta, SnapshotSink sink) {
         long received = sink.received();
         if (received >= meta.bytes()) {
-            seal(meta, MembershipCodec.decodeSnapshot(stored.description()).token(), sink);
+            seal(meta, SnapshotDescription.decode(stored.description()).token(), sink);
             return;
         }
         int piece = (int) (received / SnapshotWriter.PIECE_BYTES);

@@ -109,8 +109,8 @@ final class SnapshotWriter {
 
         private void complete() {
             SnapshotMeta meta = source.meta();
-            MembershipCodec.Snapshot description = new MembershipCodec.Snapshot(meta, meta.term() == epoch ? token : 0);
-            StoredSnapshot stored = new StoredSnapshot(epoch, meta.index(), MembershipCodec.encode(description));
+            SnapshotDescription description = new SnapshotDescription(meta, meta.term() == epoch ? token : 0);
+            StoredSnapshot stored = new StoredSnapshot(epoch, meta.index(), description.encode());
             int pieces = (int) ((position + PIECE_BYTES - 1) / PIECE_BYTES);
             connection.call(
                     journal -> journal.completeSnapshot(stored, token, pieces),

@@ -1,5 +1,6 @@
 package io.kvorum.ratis;
 
+import io.kvorum.formats.MembershipCodec;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
@@ -34,7 +35,26 @@ record Configuration(List<MemberId> voters, List<MemberId> learners, int version
      * @param change whether a change of membership was asked for, or Ratis only got to know members
      * @param context why it changed
      */
-    record Payload(long term, boolean change, Membership membership, Bytes context) {}
+    record Payload(long term, boolean change, Membership membership, Bytes context) {
+        Bytes encode() {
+            return MembershipCodec.encode(out -> {
+                out.writeLong(term);
+                out.writeBoolean(change);
+                MembershipCodec.write(out, membership);
+                out.write(context.toByteArray());
+            });
+        }
+
+        static Payload decode(Bytes encoded) {
+            return MembershipCodec.decode(
+                    encoded,
+                    in -> new Payload(
+                            in.readLong(),
+                            in.readBoolean(),
+                            MembershipCodec.readMembership(in),
+                            Bytes.wrap(in.readAllBytes())));
+        }
+    }
 
     /** That of a new cluster. */
     static Configuration founding(Membership founders) {
@@ -70,8 +90,7 @@ record Configuration(List<MemberId> voters, List<MemberId> learners, int version
     }
 
     private List<RaftPeer> peers(List<MemberId> ids, RaftPeerRole role) {
-        String text = Base64.getEncoder()
-                .encodeToString(MembershipCodec.encode(payload).toByteArray());
+        String text = Base64.getEncoder().encodeToString(payload.encode().toByteArray());
         return ids.stream()
                 .map(id -> RaftPeer.newBuilder()
                         .setId(peerId(id))
@@ -153,8 +172,7 @@ record Configuration(List<MemberId> voters, List<MemberId> learners, int version
                         voters.stream().map(id::of).sorted().toList(),
                         learners.stream().map(id::of).sorted().toList(),
                         priority.of(peer),
-                        MembershipCodec.decodePayload(
-                                Bytes.wrap(Base64.getDecoder().decode(payload)))));
+                        Payload.decode(Bytes.wrap(Base64.getDecoder().decode(payload)))));
             }
         }
         return Optional.empty();

@@ -1,5 +1,6 @@
 package io.kvorum.ratis;
 
+import io.kvorum.formats.MembershipCodec;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import java.nio.BufferUnderflowException;
@@ -14,7 +15,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  */
 record SnapshotHeader(SnapshotMeta meta, LogEntryProto configuration) {
     Bytes encode() {
-        Bytes description = MembershipCodec.encode(meta);
+        Bytes description = MembershipCodec.encode(out -> MembershipCodec.write(out, meta));
         byte[] entry = configuration.toBuilder()
                 .setIndex(Indexes.toRatis(meta.index()))
                 .build()
@@ -32,7 +33,7 @@ record SnapshotHeader(SnapshotMeta meta, LogEntryProto configuration) {
             ByteBuffer in = encoded.toByteBuffer();
             int length = in.getInt();
             return new SnapshotHeader(
-                    MembershipCodec.decodeMeta(encoded.slice(4, length)),
+                    MembershipCodec.decode(encoded.slice(4, length), MembershipCodec::readSnapshotMeta),
                     LogEntryProto.parseFrom(encoded.slice(4 + length, encoded.length() - 4 - length)
                             .toByteBuffer()));
         } catch (BufferUnderflowException | IndexOutOfBoundsException | InvalidProtocolBufferException unreadable) {

@@ -87,9 +87,19 @@ final class ArchitectureTest {
                     "com.google.protobuf..",
                     "org.jspecify.annotations",
                     "io.kvorum.client..",
+                    "io.kvorum.formats",
                     "io.kvorum.api.error..",
                     "io.kvorum.api.*pb..",
                     "io.kvorum.spi.tls..");
+
+    @ArchTest
+    static final ArchRule theSharedFormatsNeedNoLibrary = classes()
+            .that()
+            .resideInAPackage("io.kvorum.formats")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..", "javax.naming..", "org.jspecify.annotations", "io.kvorum.formats", "io.kvorum.spi..");
 
     @ArchTest
     static final ArchRule guiceStaysInTheCompositionRoot = noClasses()

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param title what its golden file is called after
  */
-record Surface(String title, ClassesOfModule module, Predicate<Class<?>> promised) {
+record Surface(String title, List<ClassesOfModule> modules, Predicate<Class<?>> promised) {
     private static final Surface API = of("api", Kv.class, type -> !isMessage(type));
 
     private static final List<Surface> ALL = List.of(
@@ -45,14 +45,14 @@ record Surface(String title, ClassesOfModule module, Predicate<Class<?>> promise
                     type -> type.getPackage().equals(ClusterRun.class.getPackage())
                             || Set.of(Parts.class, AtCrash.class, SharedSystem.class, SharedSystemFailure.class)
                                     .contains(type)),
-            of(
+            new Surface(
                     "embedding",
-                    Kvorum.class,
+                    List.of(new ClassesOfModule(Kvorum.class), new ClassesOfModule(ConfigurationException.class)),
                     Set.of(Kvorum.class, Kvorum.Builder.class, ConfigurationException.class, Problem.class, Main.class)
                             ::contains));
 
     private static Surface of(String title, Class<?> member, Predicate<Class<?>> promised) {
-        return new Surface(title, new ClassesOfModule(member), promised);
+        return new Surface(title, List.of(new ClassesOfModule(member)), promised);
     }
 
     static Stream<Surface> all() {
@@ -66,7 +66,7 @@ record Surface(String title, ClassesOfModule module, Predicate<Class<?>> promise
 
     /** Those that are generated of {@code .proto} files; {@link MessageNames} holds what they promise. */
     static List<Class<?>> messages() {
-        return API.module.offered(Surface::isMessage);
+        return of("messages", Kv.class, Surface::isMessage).types();
     }
 
     private static boolean isMessage(Class<?> type) {
@@ -75,7 +75,9 @@ record Surface(String title, ClassesOfModule module, Predicate<Class<?>> promise
 
     /** By name. */
     List<Class<?>> types() {
-        return module.offered(promised);
+        return modules.stream()
+                .flatMap(module -> module.offered(promised).stream())
+                .toList();
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.kvorum.tls;
 
+import io.kvorum.formats.PemText;
+import io.kvorum.formats.PemText.Block;
 import io.kvorum.tls.pem.BinaryForm;
 import io.kvorum.tls.pem.KeyForms;
-import io.kvorum.tls.pem.PemText;
-import io.kvorum.tls.pem.PemText.Block;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;

@@ -10,6 +10,7 @@ import io.kvorum.ctl.Main;
 import io.kvorum.ctl.cli.Output;
 import io.kvorum.ctl.output.Printer;
 import io.kvorum.ctl.output.RangeView;
+import io.kvorum.formats.Huffman;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.tls.HandshakeFailure;
 import java.io.File;
@@ -101,7 +102,7 @@ final class LargeRangeIT {
     private static String classPath() throws URISyntaxException {
         List<String> entries = new ArrayList<>();
         for (Class<?> type :
-                List.of(Main.class, EtcdClient.class, RangeRequest.class, HandshakeFailure.class, ByteString.class)) {
+                List.of(Main.class, EtcdClient.class, Huffman.class, RangeRequest.class, HandshakeFailure.class, ByteString.class)) {
             entries.add(Path.of(type.getProtectionDomain()
                             .getCodeSource()
                             .getLocation()

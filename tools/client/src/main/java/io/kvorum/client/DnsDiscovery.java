@@ -1,17 +1,12 @@
 package io.kvorum.client;
 
 import io.kvorum.client.error.EtcdException;
+import io.kvorum.formats.SrvRecord;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Hashtable;
 import java.util.List;
-import javax.naming.Context;
+import java.util.Map;
 import javax.naming.NameNotFoundException;
-import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.directory.DirContext;
-import javax.naming.directory.InitialDirContext;
 
 /**
  * Finds endpoints in DNS SRV records ({@code etcdctl --discovery-srv}): first {@code _etcd-client-ssl._tcp}, which uses TLS,
@@ -56,29 +51,13 @@ public final class DnsDiscovery {
         return found;
     }
 
-    // JNDI wants this table, and the URL begins with "dns:" whatever the domain is: nothing is deserialized.
-    @SuppressWarnings({"BanJNDI", "JdkObsolete"})
     private void add(List<String> endpoints, String scheme, String service) throws NamingException {
-        Hashtable<String, String> environment = new Hashtable<>();
-        environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
-        DirContext context = new InitialDirContext(environment);
         try {
-            String url = server.isEmpty() ? "dns:/" + service : "dns://" + server + "/" + service;
-            Attribute records = context.getAttributes(url, new String[] {"SRV"}).get("SRV");
-            List<String[]> parts = new ArrayList<>(); // priority, weight, port, target
-            NamingEnumeration<?> all = records == null ? null : records.getAll();
-            while (all != null && all.hasMore()) {
-                parts.add(all.next().toString().split(" "));
-            }
-            parts.sort(Comparator.comparingInt((String[] record) -> Integer.parseInt(record[0]))
-                    .thenComparingInt(record -> -Integer.parseInt(record[1])));
-            for (String[] record : parts) {
-                endpoints.add(scheme + record[3].replaceFirst("\\.$", "") + ":" + record[2]);
+            for (SrvRecord record : SrvRecord.lookUp(server, service, Map.of())) {
+                endpoints.add(scheme + record.target().replaceFirst("\\.$", "") + ":" + record.port());
             }
         } catch (NameNotFoundException none) {
             // The other service may be there.
-        } finally {
-            context.close();
         }
     }
 }

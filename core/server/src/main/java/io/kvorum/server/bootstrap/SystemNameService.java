@@ -1,19 +1,13 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.formats.SrvRecord;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Hashtable;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
-import javax.naming.Context;
-import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.directory.DirContext;
-import javax.naming.directory.InitialDirContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,25 +111,20 @@ public final class SystemNameService implements NameService {
 
     /** @param name what the user knows, for messages */
     private List<Service> services(String name, String fullName, ResolverFile resolver) throws UnknownHostException {
-        Hashtable<String, String> environment = new Hashtable<>();
-        environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
-        environment.put(
+        Map<String, String> options = Map.of(
                 "com.sun.jndi.dns.timeout.initial",
-                Long.toString(resolver.timeout().orElse(firstWait).toMillis()));
-        environment.put(
+                Long.toString(resolver.timeout().orElse(firstWait).toMillis()),
                 "com.sun.jndi.dns.timeout.retries",
                 Integer.toString(
                         resolver.attempts().orElse(resolver.timeout().isPresent() ? USUAL_ATTEMPTS : ATTEMPTS)));
         try {
-            DirContext context = new InitialDirContext(environment);
-            try {
-                return read(
-                        context.getAttributes(url(fullName), new String[] {"SRV"})
-                                .get("SRV"),
-                        name);
-            } finally {
-                context.close();
+            List<SrvRecord> records = SrvRecord.lookUp(server, fullName, options);
+            if (records.isEmpty()) {
+                throw new UnknownHostException("lookup " + name + ": no such host");
             }
+            return records.stream()
+                    .map(record -> new Service(record.target(), record.port()))
+                    .toList();
         } catch (NamingException failure) {
             String cause = failure.getRootCause() == null
                     ? ""
@@ -145,25 +134,5 @@ public final class SystemNameService implements NameService {
             unknown.initCause(failure);
             throw unknown;
         }
-    }
-
-    private String url(String name) {
-        return server.isEmpty() ? "dns:/" + name : "dns://" + server + "/" + name;
-    }
-
-    private static List<Service> read(Attribute records, String name) throws NamingException, UnknownHostException {
-        if (records == null) {
-            throw new UnknownHostException("lookup " + name + ": no such host");
-        }
-        List<String[]> found = new ArrayList<>();
-        NamingEnumeration<?> all = records.getAll();
-        while (all.hasMore()) {
-            found.add(all.next().toString().split(" ")); // priority weight port target
-        }
-        found.sort(Comparator.comparingInt((String[] record) -> Integer.parseInt(record[0]))
-                .thenComparingInt(record -> -Integer.parseInt(record[1])));
-        return found.stream()
-                .map(record -> new Service(record[3], Integer.parseInt(record[2])))
-                .toList();
     }
 }

@@ -1,2 +1,2 @@
-/** The forms in which certificates, keys and revocation lists stand in files: blocks of text, and DER. */
+/** The DER encodings of certificates, keys and revocation lists. */
 package io.kvorum.tls.pem;

@@ -1,5 +1,6 @@
 package io.kvorum.client.http2;
 
+import io.kvorum.formats.Huffman;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -130,9 +131,15 @@ final class HeaderBlock {
             }
             int from = at;
             at += length;
-            return shortened
-                    ? new String(Huffman.decode(block, from, length), StandardCharsets.UTF_8)
-                    : new String(block, from, length, StandardCharsets.UTF_8);
+            return shortened ? huffmanText(from, length) : new String(block, from, length, StandardCharsets.UTF_8);
+        }
+
+        private String huffmanText(int from, int length) throws IOException {
+            try {
+                return Huffman.decode(block, from, length, StandardCharsets.UTF_8);
+            } catch (IllegalArgumentException invalid) {
+                throw new IOException("invalid HPACK block: " + invalid.getMessage(), invalid);
+            }
         }
 
         /** A number whose first part is in the last bits of a byte. */

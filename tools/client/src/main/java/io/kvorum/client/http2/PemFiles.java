@@ -1,9 +1,10 @@
 package io.kvorum.client.http2;
 
+import io.kvorum.formats.PemText;
+import io.kvorum.formats.PemText.Block;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -17,8 +18,8 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
@@ -26,8 +27,6 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Certificates and keys as OpenSSL and cfssl write them. With Java's own means: a library for them costs more than the handshake. */
 public final class PemFiles {
-    private static final String BEGIN = "-----BEGIN ";
-
     private static final byte[] VERSION = {2, 1, 0};
     private static final int SEQUENCE = 0x30;
     private static final int OCTETS = 4;
@@ -82,7 +81,7 @@ public final class PemFiles {
     private static List<Certificate> certificates(Path file) throws GeneralSecurityException, IOException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<Certificate> found = new ArrayList<>();
-        for (byte[] encoded : blocks(file, "CERTIFICATE")) {
+        for (byte[] encoded : blocks(file, Block::isCertificate)) {
             found.add(factory.generateCertificate(new ByteArrayInputStream(encoded)));
         }
         if (found.isEmpty()) {
@@ -91,27 +90,20 @@ public final class PemFiles {
         return found;
     }
 
-    /** What the blocks hold whose label ends so, in their order. */
-    private static List<byte[]> blocks(Path file, String label) throws IOException {
-        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-        List<byte[]> found = new ArrayList<>();
-        int at = text.indexOf(BEGIN);
-        while (at >= 0) {
-            int body = text.indexOf("-----", at + BEGIN.length());
-            int end = body < 0 ? -1 : text.indexOf("-----END ", body);
-            if (end < 0) {
-                throw new IOException("a PEM block has no END line");
-            }
-            if (text.substring(at, body).endsWith(label)) {
-                found.add(Base64.getMimeDecoder().decode(text.substring(body + 5, end)));
-            }
-            at = text.indexOf(BEGIN, end);
+    /** The decoded content of the wanted blocks, in file order. */
+    private static List<byte[]> blocks(Path file, Predicate<Block> wanted) throws IOException {
+        try {
+            return PemText.of(Files.readAllBytes(file)).blocks().stream()
+                    .filter(wanted)
+                    .map(Block::content)
+                    .toList();
+        } catch (IllegalArgumentException damaged) {
+            throw new IOException(damaged.getMessage(), damaged);
         }
-        return found;
     }
 
     private static PrivateKey key(Path file, PublicKey other) throws GeneralSecurityException, IOException {
-        List<byte[]> blocks = blocks(file, "PRIVATE KEY");
+        List<byte[]> blocks = blocks(file, Block::isPrivateKey);
         if (blocks.isEmpty()) {
             throw new IOException("no PRIVATE KEY block found");
         }

@@ -1,5 +1,6 @@
 package io.kvorum.transport.grpc.http2;
 
+import io.kvorum.formats.Huffman;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -94,9 +95,15 @@ final class HeaderReader {
         }
         int from = at;
         at += length;
-        return shortened
-                ? Huffman.decode(block, from, length)
-                : new String(block, from, length, StandardCharsets.ISO_8859_1);
+        return shortened ? huffmanText(from, length) : new String(block, from, length, StandardCharsets.ISO_8859_1);
+    }
+
+    private String huffmanText(int from, int length) throws BrokenConnectionException {
+        try {
+            return Huffman.decode(block, from, length, StandardCharsets.ISO_8859_1);
+        } catch (IllegalArgumentException invalid) {
+            throw new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "invalid Huffman code");
+        }
     }
 
     /** A number whose first part is in the last bits of a byte. */

@@ -1,4 +1,4 @@
-package io.kvorum.tls.pem;
+package io.kvorum.formats;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

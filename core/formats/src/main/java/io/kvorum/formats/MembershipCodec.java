@@ -1,4 +1,4 @@
-package io.kvorum.ratis;
+package io.kvorum.formats;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -14,48 +14,11 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Memberships, in configurations of Ratis and in the descriptions of snapshots. */
-final class MembershipCodec {
+/** Encodes memberships and snapshot descriptions. The Ratis and journal plug-ins store these bytes, so the format must not change. */
+public final class MembershipCodec {
     private MembershipCodec() {}
 
-    static Bytes encode(Configuration.Payload payload) {
-        return written(out -> {
-            out.writeLong(payload.term());
-            out.writeBoolean(payload.change());
-            write(out, payload.membership());
-            out.write(payload.context().toByteArray());
-        });
-    }
-
-    static Configuration.Payload decodePayload(Bytes encoded) {
-        return read(encoded, in -> {
-            long term = in.readLong();
-            boolean change = in.readBoolean();
-            return new Configuration.Payload(term, change, membership(in), Bytes.wrap(in.readAllBytes()));
-        });
-    }
-
-    static Bytes encode(SnapshotMeta meta) {
-        return written(out -> {
-            out.writeLong(meta.index());
-            out.writeLong(meta.term());
-            out.writeLong(meta.bytes());
-            out.writeLong(meta.checksum());
-            write(out, meta.membership());
-        });
-    }
-
-    static SnapshotMeta decodeMeta(Bytes encoded) {
-        return read(encoded, in -> {
-            long index = in.readLong();
-            long term = in.readLong();
-            long bytes = in.readLong();
-            long checksum = in.readLong();
-            return new SnapshotMeta(index, term, membership(in), bytes, checksum);
-        });
-    }
-
-    private static void write(DataOutputStream out, Membership membership) throws IOException {
+    public static void write(DataOutputStream out, Membership membership) throws IOException {
         out.writeInt(membership.members().size());
         for (Member member : membership.members()) {
             out.writeLong(member.id().value());
@@ -71,7 +34,7 @@ final class MembershipCodec {
         }
     }
 
-    private static Membership membership(DataInputStream in) throws IOException {
+    public static Membership readMembership(DataInputStream in) throws IOException {
         List<Member> members = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             MemberId id = new MemberId(in.readLong());
@@ -89,29 +52,50 @@ final class MembershipCodec {
         return new Membership(members, removed);
     }
 
-    /** Writes to memory, which does not fail. */
-    private interface Writing {
+    public static void write(DataOutputStream out, SnapshotMeta meta) throws IOException {
+        out.writeLong(meta.index());
+        out.writeLong(meta.term());
+        out.writeLong(meta.bytes());
+        out.writeLong(meta.checksum());
+        write(out, meta.membership());
+    }
+
+    public static SnapshotMeta readSnapshotMeta(DataInputStream in) throws IOException {
+        long index = in.readLong();
+        long term = in.readLong();
+        long bytes = in.readLong();
+        long checksum = in.readLong();
+        return new SnapshotMeta(index, term, readMembership(in), bytes, checksum);
+    }
+
+    /** Writes the fields of a record. */
+    public interface Encoder {
         void to(DataOutputStream out) throws IOException;
     }
 
-    /** Reads from memory, which may end too early. */
-    private interface Accessor<T> {
+    /** Reads the fields of a record. */
+    public interface Decoder<T> {
         T from(DataInputStream in) throws IOException;
     }
 
-    private static Bytes written(Writing writing) {
+    public static Bytes encode(Encoder encoder) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            writing.to(new DataOutputStream(bytes));
+            encoder.to(new DataOutputStream(bytes));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
         return Bytes.wrap(bytes.toByteArray());
     }
 
-    private static <T> T read(Bytes encoded, Accessor<T> reading) {
+    /**
+     * Reads a record.
+     *
+     * @throws IllegalArgumentException if it is truncated
+     */
+    public static <T> T decode(Bytes encoded, Decoder<T> decoder) {
         try {
-            return reading.from(new DataInputStream(new ByteArrayInputStream(encoded.toByteArray())));
+            return decoder.from(new DataInputStream(new ByteArrayInputStream(encoded.toByteArray())));
         } catch (IOException tooShort) {
             throw new IllegalArgumentException("truncated membership record", tooShort);
         }

@@ -1,9 +1,9 @@
-package io.kvorum.transport.grpc.http2;
+package io.kvorum.formats;
 
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 
-/** Header texts as clients shorten them (RFC 7541, appendix B). The code is canonical, so the lengths of its words say all. */
-final class Huffman {
+/** Decodes HPACK's Huffman code (RFC 7541, appendix B). The code is canonical, so the lengths of its words define it. */
+public final class Huffman {
     /** Bits of the word for each byte, {@code A} for 5. */
     private static final String LENGTHS = "ISXXXXXXXTZXXZXXXXXXXXZXXXXXXXXX" + "BFFHIBDGFFDGDBBBAAABBBBBBBCDKBHF"
             + "IBCCCCCCCCCCCCCCCCCCCCCCDCDIOIJB" + "KABABABBBACCBBBABCBAABCCCCCKGJIX"
@@ -46,8 +46,12 @@ final class Huffman {
 
     private Huffman() {}
 
-    /** Decodes {@code length} bytes to a text with one character for each byte. */
-    static String decode(byte[] block, int from, int length) throws BrokenConnectionException {
+    /**
+     * Decodes {@code length} bytes to a text in this character set.
+     *
+     * @throws IllegalArgumentException if a code word or the padding is invalid
+     */
+    public static String decode(byte[] block, int from, int length, Charset charset) {
         byte[] text = new byte[length * 8 / 5 + 1];
         int size = 0;
         long ahead = 0;
@@ -68,7 +72,7 @@ final class Huffman {
                 bits -= used;
             } else if (bits < SHORT) {
                 if (next == 0xff) {
-                    return new String(text, 0, size, StandardCharsets.ISO_8859_1);
+                    return new String(text, 0, size, charset);
                 }
                 throw broken();
             } else {
@@ -80,7 +84,7 @@ final class Huffman {
         }
     }
 
-    private static int lengthOfLongWord(long ahead, int bits) throws BrokenConnectionException {
+    private static int lengthOfLongWord(long ahead, int bits) {
         for (int length = SHORT + 1; length <= Math.min(bits, LONGEST); length++) {
             int word = (int) (ahead >> bits - length) & (1 << length) - 1;
             int words = (length == LONGEST ? BYTES.length : PLACE[length + 1]) - PLACE[length];
@@ -91,7 +95,7 @@ final class Huffman {
         throw broken();
     }
 
-    private static BrokenConnectionException broken() {
-        return new BrokenConnectionException(Http2Error.COMPRESSION_ERROR, "invalid Huffman code");
+    private static IllegalArgumentException broken() {
+        return new IllegalArgumentException("invalid Huffman code");
     }
 }

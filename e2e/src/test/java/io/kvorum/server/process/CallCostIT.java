@@ -8,8 +8,9 @@ import io.kvorum.e2e.WatchStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The bytecodes that one call takes on the event loop. A young server interprets each of them, on any machine. */
 final class CallCostIT {
@@ -20,10 +21,11 @@ final class CallCostIT {
 
     private record Call(String name, long bytecodesMax, Runnable make) {}
 
-    @Test
-    void callsTakeAShortWay() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"grpc-direct, 40000, 45000", "grpc, 150000, 200000"})
+    void callsTakeAShortWay(String transport, long unaryMax, long watchedMax) throws Exception {
         int port = ServerProcess.freePort();
-        try (ServerProcess server = ServerProcess.in(directory)
+        try (ServerProcess server = ServerProcess.in(directory, "--client-transports=" + transport + ",http")
                         .variable("KVORUM_JAVA_OPTS", BytecodeCounter.option(port))
                         .start();
                 GrpcClient client = new GrpcClient(server.endpoint());
@@ -31,9 +33,9 @@ final class CallCostIT {
             watch.create(WatchCreateRequest.newBuilder().setKey(GrpcClient.bytes("watched")))
                     .next();
             List<Call> calls = List.of(
-                    new Call("put", 40_000, () -> client.put("key", "value")),
-                    new Call("get", 40_000, () -> client.get("key")),
-                    new Call("put and its event", 45_000, () -> {
+                    new Call("put", unaryMax, () -> client.put("key", "value")),
+                    new Call("get", unaryMax, () -> client.get("key")),
+                    new Call("put and its event", watchedMax, () -> {
                         client.put("watched", "value");
                         watch.next();
                     }));

@@ -134,8 +134,8 @@ final class GrpcClientTransport implements ClientTransport {
             known.put(definition.getServiceDescriptor().getName(), definition);
         });
         if (settings.reflection()) {
-            builder.addService(
-                    ServerInterceptors.intercept(ProtoReflectionServiceV1.newInstance(), new ReflectionLimit()));
+            builder.addService(ServerInterceptors.intercept(
+                    ProtoReflectionServiceV1.newInstance(), new ReflectionLimit(environment.connections())));
         }
         return builder.fallbackHandlerRegistry(new UnknownMethods(known));
     }

@@ -4,12 +4,12 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.transport.grpc.connection.CallConnection;
+import io.kvorum.transport.grpc.connection.ConnectionFrames;
 import io.kvorum.transport.grpc.connection.Connections;
 import io.kvorum.transport.grpc.connection.PeerName;
 import io.kvorum.transport.grpc.wire.CallHeaders;
@@ -28,24 +28,25 @@ final class LibraryCall<Q, A> extends ServerCall.Listener<Inbound<Q>> implements
     private final ServerCall<Inbound<Q>, A> call;
     private final Metadata metadata;
     private final CallHeaders headers;
-    private final CallConnection connection;
+    private final ConnectionFrames connection;
     private final boolean unary;
     private final CallListener<Q> listener;
-    private boolean headersSent;
+    private volatile boolean responded;
 
     private LibraryCall(
             ServerCall<Inbound<Q>, A> call,
             Metadata metadata,
-            CallConnection connection,
+            ConnectionFrames connection,
             ServedMethod.Beginning<Q, A> beginning) {
         this.call = call;
         this.metadata = metadata;
         this.headers = new MetadataHeaders(metadata);
         this.connection = connection;
-        this.unary = call.getMethodDescriptor().getType() == MethodType.UNARY;
+        this.unary = call.getMethodDescriptor().getType().serverSendsOneMessage();
         this.listener = beginning.begin(this);
-        // One message is right in a unary call; asking for two lets a client that sends more be noticed.
-        call.request(unary ? 2 : 1);
+        // A unary call rejects surplus messages. grpc-java would buffer those that were not requested, outside the
+        // memory budget.
+        call.request(unary ? Integer.MAX_VALUE : 1);
     }
 
     static <Q, A> ServerCallHandler<Inbound<Q>, A> handler(
@@ -79,7 +80,14 @@ final class LibraryCall<Q, A> extends ServerCall.Listener<Inbound<Q>> implements
     @Override
     public void onCancel() {
         Deadline deadline = Context.current().getDeadline();
-        listener.onCancel(deadline != null && deadline.isExpired());
+        boolean late = deadline != null && deadline.isExpired();
+        if (responded) {
+            // The response may still be in grpc-java's write queue. Its memory stays charged until the task that drains
+            // the queue has run.
+            connection.eventLoop().execute(() -> listener.onCancel(late));
+        } else {
+            listener.onCancel(late);
+        }
     }
 
     @Override
@@ -115,8 +123,8 @@ final class LibraryCall<Q, A> extends ServerCall.Listener<Inbound<Q>> implements
     }
 
     private void sendHeaders() {
-        if (!headersSent) {
-            headersSent = true;
+        if (!responded) {
+            responded = true;
             call.sendHeaders(answerMetadata());
         }
     }
@@ -139,6 +147,7 @@ final class LibraryCall<Q, A> extends ServerCall.Listener<Inbound<Q>> implements
             sendHeaders();
             call.close(Status.OK, new Metadata());
         } else {
+            responded = true;
             call.close(Status.fromCodeValue(code.number()).withDescription(text), answerMetadata());
         }
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.MessageLite;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoServiceDescriptorSupplier;
@@ -47,7 +48,15 @@ final class LibraryServices {
 
     private static <Q extends MessageLite, A> ServerMethodDefinition<?, ?> of(
             ServedMethod<Q, A> method, Connections connections) {
-        return ServerMethodDefinition.create(method.descriptor(), LibraryCall.handler(method.beginning(), connections));
+        // For a method with a single request, grpc-java keeps that request to itself until the client ends its side,
+        // outside the
+        // memory budget. The calls count their requests themselves.
+        MethodType type = method.descriptor().getType() == MethodType.UNARY
+                ? MethodType.CLIENT_STREAMING
+                : MethodType.BIDI_STREAMING;
+        return ServerMethodDefinition.create(
+                method.descriptor().toBuilder().setType(type).build(),
+                LibraryCall.handler(method.beginning(), connections));
     }
 
     private static ServerServiceDefinition of(ServiceDescriptor service, List<ServerMethodDefinition<?, ?>> methods) {

@@ -1,39 +1,36 @@
 package io.kvorum.transport.grpc;
 
 import io.grpc.InternalMetadata;
-import io.grpc.InternalMetadata.TrustedAsciiMarshaller;
 import io.grpc.Metadata;
 import io.kvorum.transport.grpc.wire.CallHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The headers of a call in the form of gRPC's library. */
+/**
+ * The headers of a grpc-java call, read from their bytes. The getters of {@link Metadata} need a key object for each name, take the last of
+ * repeated values where etcd takes the first, and hide bytes that are not ASCII.
+ */
 final class MetadataHeaders extends CallHeaders {
-    /** gRPC's own reader hides what is not ASCII, and etcd refuses what is not UTF-8. */
-    private static final TrustedAsciiMarshaller<String> BYTES = new TrustedAsciiMarshaller<>() {
-        @Override
-        public byte[] toAsciiString(String value) {
-            return value.getBytes(StandardCharsets.ISO_8859_1);
-        }
-
-        @Override
-        public String parseAsciiString(byte[] serialized) {
-            return new String(serialized, StandardCharsets.ISO_8859_1);
-        }
-    };
-
-    private final Metadata metadata;
+    /** Names and values, alternating. */
+    private final byte[][] fields;
 
     MetadataHeaders(Metadata metadata) {
-        this.metadata = metadata;
+        this.fields = InternalMetadata.serialize(metadata);
     }
 
     @Override
     protected @Nullable String first(String name) {
-        // A repeated key counts with its first value, as etcd reads it; gRPC's own getter takes the last.
-        Iterable<String> all = metadata.getAll(InternalMetadata.keyOf(name, BYTES));
-        return all == null ? null : all.iterator().next();
+        for (int i = 0; i < fields.length; i += 2) {
+            if (fields[i].length == name.length() && name.equals(text(fields[i]))) {
+                return text(fields[i + 1]);
+            }
+        }
+        return null;
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     @Override
@@ -44,8 +41,8 @@ final class MetadataHeaders extends CallHeaders {
     @Override
     public int size() {
         int size = 0;
-        for (byte[] part : InternalMetadata.serialize(metadata)) {
-            size += part.length;
+        for (byte[] field : fields) {
+            size += field.length;
         }
         return size;
     }

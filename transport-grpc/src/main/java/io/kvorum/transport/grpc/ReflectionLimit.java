@@ -6,6 +6,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.kvorum.transport.grpc.connection.Connections;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -16,6 +17,11 @@ final class ReflectionLimit implements ServerInterceptor {
     static final int STREAMS_MAX = 16;
 
     private final Semaphore free = new Semaphore(STREAMS_MAX);
+    private final Connections connections;
+
+    ReflectionLimit(Connections connections) {
+        this.connections = connections;
+    }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -27,6 +33,7 @@ final class ReflectionLimit implements ServerInterceptor {
                     new Metadata());
             return new ServerCall.Listener<>() {};
         }
+        connections.current().beginLibraryCall();
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
             @Override
             public void onComplete() {

@@ -21,6 +21,7 @@ public final class CallArrival {
     private Demand demand;
     private PausableRequests pausable;
     private long taken;
+    private boolean refused;
 
     /** @param refuse answers a message that is not read */
     public CallArrival(
@@ -42,7 +43,12 @@ public final class CallArrival {
 
     /** The call was refused before its request had come. */
     public void refused() {
+        refused = true;
         connection.countWasted();
+    }
+
+    boolean isRefused() {
+        return refused;
     }
 
     /** @param held whether bytes of answers wait until the client wants them */

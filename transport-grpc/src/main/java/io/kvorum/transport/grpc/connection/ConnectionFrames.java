@@ -6,8 +6,10 @@ import io.kvorum.transport.netty.ConnectionMemory;
 import io.kvorum.transport.netty.HttpRequests;
 import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -27,21 +29,31 @@ import java.util.List;
  * which are work and no request is sent away. On the event loop of the connection.
  */
 public final class ConnectionFrames extends Http2FrameListenerDecorator implements CallConnection {
-    /** Stands for a call of a method that is gRPC's own, or unknown. */
-    private static final Object OTHER = new Object();
+    /** What a stream carries if it has no {@link CallArrival}. */
+    private enum Other {
+        /** A call of one of grpc-java's own services. */
+        LIBRARY_CALL,
+        /** A call that was rejected by its headers. */
+        REJECTED,
+        /** The same, before grpc-java saw it. */
+        SHED
+    }
 
     private final Http2ConnectionHandler handler;
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey callKey;
     private final Connections connections;
+    private final EventLoop eventLoop;
     private final ConnectionMemory memory;
     private final ConnectionSecurity security;
     private final AbuseLimits limits;
+    private final RejectedStreams rejected;
 
     /** Null in plain text, where HTTP/2 is gRPC and nothing else (H1). */
     private final HttpStreams httpStreams;
 
-    private CallArrival begun;
+    /** What has become of the HEADERS frame that grpc-java is reading: a {@link CallArrival}, or an {@link Other}. */
+    private Object begun = Other.REJECTED;
 
     private ConnectionFrames(
             Http2ConnectionHandler handler,
@@ -55,15 +67,29 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
         this.connection = handler.connection();
         this.callKey = connection.newKey();
         this.connections = connections;
+        this.eventLoop = channel.eventLoop();
         this.memory = ConnectionMemory.of(channel);
         this.limits = new AbuseLimits(channel, memory, clock);
+        this.rejected = new RejectedStreams(handler, channel.pipeline().context(handler));
         this.security = ConnectionSecurity.of(channel);
         this.httpStreams = security.encrypted() && requests.announced()
                 ? new HttpStreams(requests, handler, budget, memory)
                 : null;
         connection.addListener(new Http2ConnectionAdapter() {
             @Override
+            public void onStreamHalfClosed(Http2Stream stream) {
+                if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL
+                        && stream.getProperty(callKey) != null
+                        && !stream.isResetSent()) {
+                    rejected.endedEarly(stream);
+                }
+            }
+
+            @Override
             public void onStreamClosed(Http2Stream stream) {
+                if (stream.getProperty(callKey) == Other.REJECTED) {
+                    rejected.closed();
+                }
                 if (!stream.isHeadersSent()) {
                     limits.cancelledBeforeResponse();
                 }
@@ -94,6 +120,10 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
         return security.certificateChain();
     }
 
+    public EventLoop eventLoop() {
+        return eventLoop;
+    }
+
     @Override
     public ConnectionMemory memory() {
         return memory;
@@ -101,14 +131,20 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
 
     @Override
     public void begin(CallArrival call) {
+        limits.callStarted();
         begun = call;
+    }
+
+    /** One of grpc-java's own services has accepted the call whose headers are being read. */
+    public void beginLibraryCall() {
+        begun = Other.LIBRARY_CALL;
     }
 
     @Override
     public void onHeadersRead(
             ChannelHandlerContext ctx, int streamId, Http2Headers headers, int padding, boolean endOfStream)
             throws Http2Exception {
-        if (takeHttpRequest(ctx, streamId, headers, endOfStream)) {
+        if (intercept(ctx, streamId, headers, endOfStream)) {
             return;
         }
         connections.setCurrent(this);
@@ -127,7 +163,7 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
             int padding,
             boolean endOfStream)
             throws Http2Exception {
-        if (takeHttpRequest(ctx, streamId, headers, endOfStream)) {
+        if (intercept(ctx, streamId, headers, endOfStream)) {
             return;
         }
         connections.setCurrent(this);
@@ -145,28 +181,51 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
         return true;
     }
 
+    /** Handles the HEADERS frames that grpc-java must not see; false for the others. */
+    private boolean intercept(ChannelHandlerContext ctx, int streamId, Http2Headers headers, boolean endOfStream)
+            throws Http2Exception {
+        Http2Stream stream = connection.stream(streamId);
+        if (stream.getProperty(callKey) != null) {
+            // Trailers, which grpc-java would take for the start of another call.
+            onDataRead(ctx, streamId, Unpooled.EMPTY_BUFFER, 0, endOfStream);
+            return true;
+        }
+        if (!limits.allowResponse()) {
+            throw tooMuch("unread responses");
+        }
+        if (takeHttpRequest(ctx, streamId, headers, endOfStream)) {
+            return true;
+        }
+        if (!rejected.isFull()) {
+            return false;
+        }
+        stream.setProperty(callKey, Other.SHED);
+        rejected.shed(streamId, endOfStream);
+        limits.usefulFrame();
+        limits.callStarted();
+        limits.callWasted();
+        return true;
+    }
+
     private void attach(int streamId) {
         limits.usefulFrame();
+        Object outcome = begun instanceof CallArrival call && call.isRefused() ? Other.REJECTED : begun;
+        begun = Other.REJECTED;
         Http2Stream stream = connection.stream(streamId);
-        if (stream != null && stream.getProperty(callKey) == null) {
-            stream.setProperty(callKey, begun == null ? OTHER : begun);
+        if (stream == null) {
+            return;
         }
-        if (begun != null) {
-            begun.attach(
-                    () -> stream != null && connection.remote().flowController().hasFlowControlled(stream));
-            begun = null;
-            limits.callStarted();
+        stream.setProperty(callKey, outcome);
+        if (outcome instanceof CallArrival call) {
+            call.attach(() -> connection.remote().flowController().hasFlowControlled(stream));
+        } else if (outcome == Other.REJECTED) {
+            rejected.opened();
         }
     }
 
     @Override
     public void countWasted() {
         limits.callWasted();
-    }
-
-    private CallArrival call(int streamId) {
-        Http2Stream stream = connection.stream(streamId);
-        return stream != null && stream.getProperty(callKey) instanceof CallArrival call ? call : null;
     }
 
     @Override
@@ -182,10 +241,13 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
             request.receiveBody(data.retainedSlice(), endOfStream);
             return padding + request.windowToReturn(data.readableBytes());
         }
-        CallArrival call = call(streamId);
-        if (call == null) {
-            // A method of gRPC's own, whose limits are gRPC's too, or a call that is over.
+        Object carried = connection.stream(streamId).getProperty(callKey);
+        if (carried == Other.LIBRARY_CALL) {
             return super.onDataRead(ctx, streamId, data, padding, endOfStream);
+        }
+        if (!(carried instanceof CallArrival call)) {
+            // grpc-java would buffer the requests of a rejected call until its response is written.
+            return padding + data.readableBytes();
         }
         if (call.isPausable()) {
             call.pausable((bytes, last) -> passIfOpen(ctx, streamId, call, bytes, last))

@@ -8,6 +8,7 @@ import io.kvorum.transport.grpc.Stack;
 import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import java.net.SocketTimeoutException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -116,6 +117,83 @@ final class ClientLimitsTest {
                         client.frame(Frames.PING, 0, 0, new byte[8]).flush().read(Frames.PING);
                     })
                     .isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void trailersEndTheRequest(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            client.frame(Frames.HEADERS, Frames.END_HEADERS, 1, client.headers(PUT))
+                    .frame(Frames.DATA, 0, 1, FrameClient.message(new byte[0]))
+                    .frame(Frames.HEADERS, Frames.END_HEADERS | Frames.END_STREAM, 1)
+                    .flush();
+            assertThat(client.readHeaders().status()).hasToString("200");
+            assertThat(client.readHeaders().get("grpc-status")).hasToString("0");
+        }
+    }
+
+    /** Otherwise a client could keep any number of finished calls in memory by never ending its side. */
+    @ParameterizedTest
+    @EnumSource
+    void aStreamIsResetWhenItsResponseEndsBeforeItsRequest(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            client.frame(Frames.HEADERS, Frames.END_HEADERS, 1, client.headers("/None/None"))
+                    .flush();
+            assertThat(client.readHeaders().get("grpc-status")).hasToString("12");
+            assertThat(client.read(Frames.RESET).number(0)).isEqualTo(Http2Error.NO_ERROR.number);
+
+            client.frame(Frames.HEADERS, Frames.END_HEADERS, 3, client.headers(PUT))
+                    .frame(Frames.DATA, 0, 3, FrameClient.message(new byte[] {-1}))
+                    .flush();
+            assertThat(client.readHeaders().get("grpc-status")).hasToString("13");
+            assertThat(client.read(Frames.RESET).number(0)).isEqualTo(Http2Error.NO_ERROR.number);
+            expectStillServed(node, client, 5);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClientThatReadsNoRejectionsIsDisconnectedBeforeTheyFillTheMemory(Stack stack) throws Exception {
+        String unknown = "/x/" + "x".repeat(3_000);
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            assertThatIOException().isThrownBy(() -> {
+                for (int stream = 1; stream < 2_000_000; stream += 2) {
+                    client.call(stream, unknown, new byte[1_000]).flush();
+                }
+            });
+        }
+    }
+
+    /** grpc-java's response to a wrong content type has a body, which waits for a window that this client never opens. */
+    @Test
+    void grpcJavaKeepsOnlyALimitedNumberOfRejectedStreams() throws Exception {
+        int kept = 256;
+        try (TestNode node = Stack.GRPC_JAVA.serve();
+                FrameClient client = new FrameClient(node.socket(), Frames.INITIAL_WINDOW_SIZE, 0)) {
+            for (int i = 0; i <= kept; i++) {
+                client.call(2 * i + 1, PUT, new byte[0], "content-type", "text/html");
+            }
+            client.flush();
+            for (int i = 0; i < kept; i++) {
+                assertThat(client.readHeaders().status()).hasToString("415");
+            }
+            assertThat(client.readHeaders().get("grpc-message")).hasToString("etcdserver: too many requests");
+
+            client.number(Frames.WINDOW_UPDATE, 0, 1 << 20)
+                    .settings(Frames.INITIAL_WINDOW_SIZE, 1 << 16)
+                    .flush();
+            for (int i = 0; i < kept; i++) {
+                client.read(Frames.DATA);
+            }
+            // The server counts the closed streams off in a task, which has run when it reads its next frame but one.
+            for (int i = 0; i < 2; i++) {
+                client.frame(Frames.PING, 0, 0, new byte[8]).flush().read(Frames.PING);
+            }
+            expectStillServed(node, client, 2 * kept + 3);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.kvorum.transport.grpc.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.answer.PutAnswer;
@@ -241,18 +240,6 @@ class GrpcConnectionTest {
             Frame rest = client.read();
             assertThat(rest.type()).isEqualTo(Frames.CONTINUATION);
             assertThat(rest.flags()).isEqualTo(Frames.END_HEADERS);
-        }
-    }
-
-    @Test
-    void aClientThatReadsNoRefusalsIsDisconnectedBeforeTheyFillTheMemory() throws Exception {
-        String unknown = "/" + "x".repeat(3_000);
-        try (FrameClient client = new FrameClient(node.socket())) {
-            assertThatIOException().isThrownBy(() -> {
-                for (int stream = 1; stream < 100_000; stream += 2) {
-                    client.call(stream, unknown, REQUEST).flush();
-                }
-            });
         }
     }
 

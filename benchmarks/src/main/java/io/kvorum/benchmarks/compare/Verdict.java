@@ -6,6 +6,9 @@ import java.util.OptionalDouble;
 
 /** Holds the first server's figures against the goals. */
 record Verdict(List<Goal> goals) {
+    /** The name that {@code compare --grpc-direct} gives its second Kvorum. Goals are not relative to that one. */
+    private static final String DIRECT = "kvorum-direct";
+
     Verdict {
         goals = List.copyOf(goals);
     }
@@ -16,7 +19,7 @@ record Verdict(List<Goal> goals) {
         for (Goal goal : goals) {
             if (goal.compared()) {
                 for (String other : comparison.servers()) {
-                    if (!other.equals(SteadyRounds.EMPTY_CALL)) {
+                    if (!other.equals(SteadyRounds.EMPTY_CALL) && !other.equals(DIRECT)) {
                         line(lines, goal, " × " + other, comparison.ratio(goal.workload(), other, goal.figure()));
                     }
                 }

@@ -14,7 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes memberships and snapshot descriptions. The Ratis and journal plug-ins store these bytes, so the format must not change. */
+/** Encodes memberships and snapshot descriptions. The Ratis, journal and archive plug-ins store these bytes, so the format must not change. */
 public final class MembershipCodec {
     private MembershipCodec() {}
 

@@ -1,0 +1,67 @@
+package io.kvorum.archive.format;
+
+import io.kvorum.spi.ComponentException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+
+/** The secret from which the key of each object is derived. */
+public final class ArchiveKey {
+    private static final String HMAC = "HmacSHA256";
+    private static final int FILE_BYTES_MAX = 1024;
+
+    private final SecretKey secret;
+    private final long id;
+
+    private ArchiveKey(byte[] secret) {
+        this.secret = new SecretKeySpec(secret, HMAC);
+        this.id = ByteBuffer.wrap(derive("key id", new byte[0])).getLong();
+    }
+
+    /**
+     * Reads a file with 64 hexadecimal digits.
+     *
+     * @throws ComponentException if it is unreadable or has other content
+     */
+    public static ArchiveKey read(Path file) {
+        String text;
+        try (InputStream in = Files.newInputStream(file)) {
+            text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.US_ASCII).strip();
+        } catch (IOException unreadable) {
+            throw new ComponentException("cannot read the archive key file: " + unreadable, unreadable);
+        }
+        if (!text.matches("[0-9a-fA-F]{64}")) {
+            throw new ComponentException("the archive key file " + file
+                    + " must contain 64 hexadecimal digits; 'openssl rand -hex 32' generates a key");
+        }
+        return new ArchiveKey(HexFormat.of().parseHex(text));
+    }
+
+    /** Distinguishes a wrong key from a damaged object, without revealing the key. */
+    long id() {
+        return id;
+    }
+
+    SecretKey forObject(String name, byte[] header) {
+        return new SecretKeySpec(derive(name, header), "AES");
+    }
+
+    private byte[] derive(String purpose, byte[] context) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(secret);
+            mac.update(purpose.getBytes(StandardCharsets.US_ASCII));
+            return mac.doFinal(context);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every Java platform has " + HMAC, impossible);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Reads and writes the objects of an archive. The format is stored data, and docs/archive.md specifies it. */
+@NullMarked
+package io.kvorum.archive.format;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,169 @@
+package io.kvorum.archive.store;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/** Keeps each object in a file with mode 0600, in directories with mode 0700. */
+final class DirectoryStore implements ObjectStore {
+    /** Holds files until they are complete. No object has such a name. */
+    private static final String INCOMING = "_incoming";
+
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final Path root;
+
+    DirectoryStore(Path root) {
+        this.root = root.toAbsolutePath().normalize();
+    }
+
+    static DirectoryStore of(URI url) {
+        if (url.getRawAuthority() != null || url.getRawQuery() != null || url.getRawFragment() != null) {
+            throw new IllegalArgumentException(
+                    "a file URL has three slashes and an absolute path, as in file:///backup/kvorum");
+        }
+        return new DirectoryStore(Path.of(url.getPath()));
+    }
+
+    @Override
+    public void put(String name, Content content) throws IOException {
+        Path incoming = root.resolve(INCOMING);
+        createDirectory(incoming);
+        deleteAbandoned(incoming);
+        Path part = Files.createTempFile(incoming, null, null); // Mode 0600
+        try {
+            try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES);
+                content.writeTo(out);
+                out.flush();
+                file.force(true);
+            }
+            Path target = root.resolve(name);
+            Path directory = Objects.requireNonNull(target.getParent());
+            createDirectory(directory);
+            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            sync(directory);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    /** A writer that was killed leaves its file behind. */
+    private static void deleteAbandoned(Path incoming) throws IOException {
+        long limit = Instant.now().minus(ABANDONED_AFTER).toEpochMilli();
+        for (Path part : children(incoming)) {
+            if (part.toFile().lastModified() < limit) {
+                Files.deleteIfExists(part);
+            }
+        }
+    }
+
+    private static void createDirectory(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent == null || Files.isDirectory(directory)) {
+            return;
+        }
+        createDirectory(parent);
+        if (isPosix(directory)) {
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } else {
+            Files.createDirectories(directory);
+        }
+        sync(parent);
+    }
+
+    private static void sync(Path directory) throws IOException {
+        if (isPosix(directory)) {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    @Override
+    public InputStream get(String name) throws IOException {
+        return Files.newInputStream(root.resolve(name));
+    }
+
+    /** A directory can only be read in full, so there is one page. */
+    @Override
+    public List<Listed> listPage(String prefix, String after) throws IOException {
+        List<Listed> found = new ArrayList<>();
+        collect(prefix, after, found);
+        found.sort(Comparator.comparing(Listed::name));
+        return found;
+    }
+
+    private void collect(String prefix, String after, List<Listed> found) throws IOException {
+        for (Path file : children(root.resolve(prefix))) {
+            String name = prefix + file.getFileName();
+            if (name.compareTo(after) <= 0 && !after.startsWith(name)) {
+                continue;
+            }
+            BasicFileAttributes attributes;
+            try {
+                attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            } catch (NoSuchFileException deletedMeanwhile) {
+                continue;
+            }
+            if (attributes.isDirectory()) {
+                collect(name + "/", after, found);
+            } else if (name.compareTo(after) > 0) {
+                found.add(new Listed(name, attributes.size()));
+            }
+        }
+    }
+
+    private static List<Path> children(Path directory) throws IOException {
+        List<Path> children = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            files.forEach(children::add);
+        } catch (NoSuchFileException none) {
+            return List.of();
+        } catch (DirectoryIteratorException failure) {
+            throw new IOException("cannot list " + directory, failure);
+        }
+        return children;
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Path path = root.resolve(name);
+        Files.deleteIfExists(path);
+        for (Path directory = path.getParent();
+                directory != null && !directory.equals(root);
+                directory = directory.getParent()) {
+            try {
+                Files.deleteIfExists(directory);
+            } catch (DirectoryNotEmptyException inUse) {
+                return;
+            }
+        }
+    }
+}

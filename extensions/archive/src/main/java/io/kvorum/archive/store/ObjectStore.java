@@ -1,0 +1,67 @@
+package io.kvorum.archive.store;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Named, immutable objects. A name consists of lower-case ASCII letters, digits, dashes and dots, in segments separated by slashes.
+ *
+ * <p>Methods block, and may be called from several threads and processes at once. They time out instead of blocking indefinitely. After
+ * a failure, a write or deletion may have taken effect, or may take effect later. Exception messages are logged, so they must not contain
+ * credentials.
+ */
+public interface ObjectStore extends AutoCloseable {
+    /** Produces an object of any size. */
+    @FunctionalInterface
+    interface Content {
+        /** Called once. Does not close the stream. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** An object's name and size. */
+    record Listed(String name, long bytes) {}
+
+    /**
+     * Stores an object atomically and durably, without holding all of it in memory. Nothing is stored if {@code content} throws. If the
+     * name exists, either object remains: callers only reuse a name for equivalent content.
+     */
+    void put(String name, Content content) throws IOException;
+
+    /**
+     * Opens an object for streaming.
+     *
+     * @throws NoSuchFileException if it does not exist
+     */
+    InputStream get(String name) throws IOException;
+
+    /**
+     * Lists one page of objects in ascending order of their names. The result reflects all completed writes and deletions.
+     *
+     * @param prefix of the names; ends with a slash
+     * @param after only greater names are listed; need not be a valid name, and is empty for the first page
+     * @return as many objects as the store likes; empty only if there are no more
+     */
+    List<Listed> listPage(String prefix, String after) throws IOException;
+
+    /** Lists all pages. */
+    default List<Listed> list(String prefix, String after) throws IOException {
+        List<Listed> all = new ArrayList<>();
+        List<Listed> page = listPage(prefix, after);
+        while (!page.isEmpty()) {
+            all.addAll(page);
+            page = listPage(prefix, page.get(page.size() - 1).name());
+        }
+        return all;
+    }
+
+    /** Deletes an object if it exists. */
+    void delete(String name) throws IOException;
+
+    /** Releases connections and threads. */
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,266 @@
+package io.kvorum.archive;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.archive.format.Archive;
+import io.kvorum.archive.format.Inventory;
+import io.kvorum.archive.recovery.Replay;
+import io.kvorum.archive.recovery.ReplayListener;
+import io.kvorum.archive.recovery.Target;
+import io.kvorum.archive.store.MemoryStore;
+import io.kvorum.memory.MemoryPlugin;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.spi.consensus.CommittedEntry;
+import io.kvorum.spi.export.ExportPosition;
+import io.kvorum.spi.export.ExportSession;
+import io.kvorum.spi.export.ExportSnapshot;
+import io.kvorum.spi.export.ExportedEntry;
+import io.kvorum.spi.export.ExporterContext;
+import io.kvorum.spi.export.SnapshotReason;
+import io.kvorum.spi.export.StateHash;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.state.RowHash;
+import io.kvorum.state.access.Caller;
+import io.kvorum.state.backup.FrozenState;
+import io.kvorum.state.command.Command;
+import io.kvorum.state.command.Operations;
+import io.kvorum.state.snapshot.SnapshotWriter;
+import io.kvorum.state.snapshot.SpoolFile;
+import io.kvorum.tck.sim.SimulatedRuntime;
+import io.kvorum.tck.sim.Simulation;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A real state and a real archive exporter in virtual time, with a test in place of the server. */
+final class ArchivedCluster {
+    static final long ID = 0xc1;
+
+    final Simulation simulation = Simulation.inOrder(1);
+    final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "member", Path.of("member"));
+    final MemoryStore store;
+    final Archive archive;
+    final ReplicatedState state = emptyState();
+    final List<ExportedEntry> log = new ArrayList<>();
+    final List<Snapshot> snapshots = new ArrayList<>();
+
+    ArchivedCluster(MemoryStore store) {
+        this.store = store;
+        this.archive = new Archive(store, null);
+        commit();
+    }
+
+    @SuppressWarnings("NullAway") // The memory storage needs no context
+    static ReplicatedState emptyState() {
+        return ReplicatedState.open(
+                new MemoryPlugin().storageFactories().get(0).create(Config.defaults(List.of()), null));
+    }
+
+    /** Commits a put, so the entry with index {@code n} creates revision {@code n + 1}. */
+    ExportedEntry commit() {
+        long index = log.size() + 1L;
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("key" + index % 10))
+                .setValue(ByteString.copyFromUtf8("value" + index))
+                .build();
+        long now = runtime.clock().wallMilliseconds();
+        CommittedEntry entry = new CommittedEntry.Command(
+                index, 1, Command.encode(Caller.ANONYMOUS, Operations.PUT, index, 1, now, 0, put));
+        state.apply(List.of(entry));
+        log.add(new ExportedEntry(new ExportPosition(index, 1, index + 1, now), entry, "", List.of()));
+        return log.get(log.size() - 1);
+    }
+
+    ExportPosition position() {
+        return log.get(log.size() - 1).position();
+    }
+
+    Inventory latest() throws IOException {
+        return Target.LATEST.select(archive.inventories());
+    }
+
+    ExportPosition restore(Target target) throws IOException {
+        return new Replay(archive, target.select(archive.inventories()), emptyState(), new ReplayListener() {})
+                .restore(target);
+    }
+
+    /** Starts a session, which resumes if it can. */
+    Leader lead(Map<ConfigKey<?>, String> settings) throws IOException {
+        return new Leader(archive, ID, settings).start();
+    }
+
+    final class Leader implements ExportSession, ExporterContext {
+        final ArchiveExporter exporter;
+        final List<Throwable> failures = new ArrayList<>();
+        private final long clusterId;
+        private Optional<ExportPosition> acknowledged = Optional.empty();
+        private boolean snapshotRequested;
+
+        Leader(Archive target, long clusterId, Map<ConfigKey<?>, String> settings) {
+            this.clusterId = clusterId;
+            Config.Builder config = Config.builder(ArchiveSettings.ALL);
+            settings.forEach(config::parse);
+            exporter = new ArchiveExporter(target, config.build(), this);
+        }
+
+        Leader start() throws IOException {
+            for (ExportPosition candidate : exporter.start(this)) {
+                int index = (int) candidate.index();
+                if (index <= log.size() && log.get(index - 1).position().equals(candidate)) {
+                    exporter.resume(candidate);
+                    if (index < log.size()) {
+                        exporter.export(List.copyOf(log.subList(index, log.size())));
+                    }
+                    return this;
+                }
+            }
+            exporter.snapshot(new Snapshot(SnapshotReason.DIVERGED));
+            return this;
+        }
+
+        /** Commits and exports one entry a second. */
+        Leader write(int seconds) throws IOException {
+            for (int i = 0; i < seconds; i++) {
+                simulation.runFor(Duration.ofSeconds(1));
+                if (snapshotRequested) {
+                    snapshotRequested = false;
+                    exporter.snapshot(new Snapshot(SnapshotReason.REQUESTED));
+                }
+                exporter.export(List.of(commit()));
+            }
+            return this;
+        }
+
+        @Override
+        public long term() {
+            return 1;
+        }
+
+        @Override
+        public Optional<ExportPosition> acknowledged() {
+            return acknowledged;
+        }
+
+        @Override
+        public void acknowledge(ExportPosition position) {
+            acknowledged = Optional.of(position);
+        }
+
+        @Override
+        public void requestSnapshot() {
+            snapshotRequested = true;
+        }
+
+        @Override
+        public void fail(Throwable cause) {
+            failures.add(cause);
+        }
+
+        @Override
+        public NodeRuntime runtime() {
+            return runtime;
+        }
+
+        @Override
+        public long clusterId() {
+            return clusterId;
+        }
+
+        @Override
+        public MemberId memberId() {
+            return new MemberId(1);
+        }
+    }
+
+    final class Snapshot implements ExportSnapshot {
+        private final SnapshotReason reason;
+        private final ExportPosition position = ArchivedCluster.this.position();
+        private final Spool content = new Spool();
+        private final long hash;
+        boolean closed;
+
+        Snapshot(SnapshotReason reason) {
+            this.reason = reason;
+            FrozenState frozen = state.freeze();
+            hash = state.hash(frozen, position.revision()).orElseThrow();
+            try (SnapshotWriter writer = new SnapshotWriter(frozen.rows(), state.schema(), content)) {
+                writer.write(Integer.MAX_VALUE);
+            }
+            snapshots.add(this);
+        }
+
+        @Override
+        public ExportPosition position() {
+            return position;
+        }
+
+        @Override
+        public SnapshotReason reason() {
+            return reason;
+        }
+
+        @Override
+        public Optional<ExportPosition> previous() {
+            return Optional.empty();
+        }
+
+        @Override
+        public long compactRevision() {
+            return 0;
+        }
+
+        @Override
+        public void forEachChange(ChangeVisitor visitor) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            content.bytes.writeTo(out);
+        }
+
+        @Override
+        public Optional<StateHash> hash() {
+            return Optional.of(new StateHash(RowHash.VERSION, hash));
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+    }
+
+    private static final class Spool implements SpoolFile {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+        @Override
+        public void append(ByteBuffer more) {
+            while (more.hasRemaining()) {
+                bytes.write(more.get());
+            }
+        }
+
+        @Override
+        public int read(long position, ByteBuffer target) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public long size() {
+            return bytes.size();
+        }
+
+        @Override
+        public void delete() {}
+    }
+}

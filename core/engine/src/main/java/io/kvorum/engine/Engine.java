@@ -15,6 +15,8 @@ import io.kvorum.engine.component.Components;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.corruption.CorruptionChecks;
+import io.kvorum.engine.export.ExportSettings;
+import io.kvorum.engine.export.Exports;
 import io.kvorum.engine.maintenance.AutomaticCompaction;
 import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
@@ -23,6 +25,7 @@ import io.kvorum.engine.v2.Waiters;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
+import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -61,6 +64,7 @@ public final class Engine {
     private final PeerServices peerServices;
     private final Backups backups;
     private final MemberHashes hashes;
+    private Optional<Exports> exports = Optional.empty();
     private CallGate calls;
     private Services services;
     private CompletionStage<Void> ready;
@@ -159,6 +163,22 @@ public final class Engine {
         membership.tell(listener);
     }
 
+    /**
+     * Adds exporters. At most once, before {@link #start}.
+     *
+     * @param peers the constructor's transport, not started yet
+     * @return to be {@linkplain Exports#finish finished} after consensus is closed
+     */
+    public Exports export(ExportSettings settings, PeerTransport peers) {
+        PeerChannel channel = peers.channel(Exports.CHANNEL);
+        Exports added = new Exports(settings, core.runtime, core.applyLane, core.self, core.state, channel);
+        channel.receive(new MembersOnly(added::onMessage, core.state.cluster()));
+        applier.onEachEntry(added::retain);
+        components.add(added);
+        exports = Optional.of(added);
+        return added;
+    }
+
     /** Starts consensus on this engine's machine. Once. */
     public void start(Consensus consensus) {
         ReadGate gate = core.readGate(
@@ -167,6 +187,9 @@ public final class Engine {
         NodeStatisticsService statistics = new NodeStatisticsService(core, consensus, waiters);
         components.add(gate, leaseGate, statistics);
         peerServices.start(consensus, gate);
+        if (exports.isPresent()) {
+            exports.get().start(gate);
+        }
         CorruptionChecks corruption = hashes.checks(gate);
         ready = publication.published().thenCompose(done -> CaughtUp.await(core.runtime, core.applyLane, gate));
         if (core.config.upkeep().hashesAtStart()) {

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Whole engines of several members in virtual time, over a {@link SharedLog} and a simulated network. */
@@ -53,6 +54,7 @@ final class EngineWorld {
     final SimulatedNetwork network = new SimulatedNetwork(simulation);
     final SharedLog log = new SharedLog(simulation);
     final Map<MemberId, Node> nodes = new TreeMap<>();
+    Consumer<Node> beforeStart = node -> {};
     private final Map<MemberId, SimulatedDisk> disks = new TreeMap<>();
 
     /** One member; {@code answers} of its calls are kept by the test. */
@@ -157,9 +159,10 @@ final class EngineWorld {
         LogConsensus consensus = new LogConsensus(log, id, runtime);
         Membership known = log.membership;
         engine.onMembership(members -> peers.setPeers(members.toReach(id, known)));
+        Node node = new Node(id, runtime, storage, peers, engine, consensus);
+        beforeStart.accept(node);
         engine.start(consensus);
         peers.start();
-        Node node = new Node(id, runtime, storage, peers, engine, consensus);
         nodes.put(id, node);
         return node;
     }

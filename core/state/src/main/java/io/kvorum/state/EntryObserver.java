@@ -2,9 +2,11 @@ package io.kvorum.state;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Outcome;
+import io.kvorum.state.part.Turn;
 
 /** Hears of each entry while it is applied. Nothing of what it does shows in the state; nothing blocks. */
 public interface EntryObserver {
@@ -39,4 +41,7 @@ public interface EntryObserver {
      * @param context what was given with the change
      */
     void membershipChanged(Bytes context);
+
+    /** An entry of any kind has been executed. Its effects are the last ones in {@code turn}, and are not published yet. */
+    default void applied(CommittedEntry entry, Turn turn) {}
 }

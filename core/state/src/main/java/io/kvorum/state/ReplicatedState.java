@@ -186,6 +186,7 @@ public final class ReplicatedState {
             observer.membershipChanged(change.context());
         }
         applied = new AppliedRow(entry.index(), entry.term(), wall);
+        observer.applied(entry, turn);
     }
 
     private long execute(CommittedEntry.Command entry, EntryObserver observer) {

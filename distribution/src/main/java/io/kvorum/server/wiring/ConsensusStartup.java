@@ -24,6 +24,11 @@ final class ConsensusStartup {
     private ConsensusStartup() {}
 
     static void run(Injector injector) {
+        run(injector, () -> {});
+    }
+
+    /** Resources that {@code beforeConsensus} opens are closed after consensus, while the lanes and the storage still work. */
+    static void run(Injector injector, Runnable beforeConsensus) {
         Engine engine = injector.getInstance(Engine.class);
         StorageBackend storage = injector.getInstance(StorageBackend.class);
         ThreadedNodeRuntime runtime = injector.getInstance(ThreadedNodeRuntime.class);
@@ -32,6 +37,7 @@ final class ConsensusStartup {
         resources.opened(
                 "storage " + parts.storage().name(), STORAGE_CLOSE_LIMIT, () -> closeOnItsLane(engine, storage));
         resources.opened("lanes", runtime::settle);
+        beforeConsensus.run();
         Consensus consensus =
                 resources.opened("consensus " + parts.consensus().name(), injector.getInstance(Consensus.class));
         resources.opened("engine", engine::close);

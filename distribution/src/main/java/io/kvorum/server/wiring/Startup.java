@@ -64,7 +64,7 @@ final class Startup {
                 new Step("determine the member's identity", () -> get(NodeIdentity.class)),
                 new Step("load the state", () -> get(Engine.class)),
                 new Step("register the metrics", this::registerMetrics),
-                new Step("start consensus", () -> ConsensusStartup.run(injector)),
+                new Step("start consensus", () -> ConsensusStartup.run(injector, () -> MemberExporters.open(injector))),
                 // Consensus has registered its channels by now, so no peer message is lost.
                 new Step("listen for peers", this::listenForPeers),
                 new Step("serve health and metrics", () -> get(ClientPort.class).beginMonitoring(get(Services.class))),

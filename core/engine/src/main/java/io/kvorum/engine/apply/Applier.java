@@ -29,6 +29,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.state.EntryObserver;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.command.Command;
+import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Outcome;
 import io.kvorum.state.part.Turn;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /**
  * The machine that consensus drives. A drained list of entries goes through the {@link ReplicatedState}, which stores and
@@ -61,6 +63,7 @@ public final class Applier implements ReplicatedStateMachine {
     private final Callers callers = new Callers();
     private final List<Bytes> membershipContexts = new ArrayList<>();
     private Component components = new Component() {};
+    private BiConsumer<CommittedEntry, List<RevisionChanges>> entryListener = (entry, changes) -> {};
 
     public Applier(
             EngineConfig config,
@@ -111,6 +114,11 @@ public final class Applier implements ReplicatedStateMachine {
     /** What hashes the state after an entry. */
     public EntryHashes hashes() {
         return hashes;
+    }
+
+    /** Sets the listener for each executed entry, which also gets the key changes of its batch so far. Before consensus starts. */
+    public void onEachEntry(BiConsumer<CommittedEntry, List<RevisionChanges>> listener) {
+        entryListener = listener;
     }
 
     /** Names those who hear of progress, and goes on with what an earlier life has begun. Before consensus starts. */
@@ -199,6 +207,11 @@ public final class Applier implements ReplicatedStateMachine {
         @Override
         public void membershipChanged(Bytes context) {
             membershipContexts.add(context);
+        }
+
+        @Override
+        public void applied(CommittedEntry entry, Turn turn) {
+            entryListener.accept(entry, turn.changes());
         }
     }
 

@@ -3,6 +3,7 @@ package io.kvorum.server.directory;
 import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -221,6 +222,11 @@ public final class DataDirectory implements AutoCloseable {
         return new CheckpointFiles(
                 new IndexFile(places.index(), CHECKPOINT_RESERVE_BYTES),
                 new IndexFile(places.indexChanges(), CHECKPOINT_RESERVE_BYTES));
+    }
+
+    /** Where the positions that exporters have acknowledged are saved. */
+    public CheckpointFile exportPositions() {
+        return new IndexFile(places.exportPositions(), 0);
     }
 
     /** The directory itself. */

@@ -47,6 +47,11 @@ record MemberPlaces(Path member) {
         return member.resolve("kvorum.index-changes");
     }
 
+    /** The positions that exporters have acknowledged. */
+    Path exportPositions() {
+        return member.resolve("kvorum.exported");
+    }
+
     /** The directory of one part. */
     Path of(String part) {
         return part.equals("snapshot") ? member.resolve("snap").resolve("spool") : member.resolve(part);

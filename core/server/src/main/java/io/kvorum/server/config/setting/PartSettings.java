@@ -25,8 +25,8 @@ public final class PartSettings {
             ConfigKey.text("client-transports", "grpc,http", "Client transports, comma-separated.");
     public static final ConfigKey<String> INTERCEPTORS =
             ConfigKey.text("interceptors", "", "Interceptors, comma-separated. The first one sees a call first.");
-    public static final ConfigKey<String> AUTHENTICATORS =
-            ConfigKey.text("authenticators", "", "Authenticators, comma-separated, in the order in which they are tried.");
+    public static final ConfigKey<String> AUTHENTICATORS = ConfigKey.text(
+            "authenticators", "", "Authenticators, comma-separated, in the order in which they are tried.");
     public static final ConfigKey<String> EXPORTERS = ConfigKey.text("exporters", "", "Exporters, comma-separated.");
     public static final ConfigKey<String> PLUGIN_DIR = ConfigKey.text(
             "plugin-dir",
@@ -43,6 +43,14 @@ public final class PartSettings {
             1L << 40,
             "Minimum number of bytes written between two checkpoints of the key index; 0 disables"
                     + " checkpoints, so that every startup reads all rows.");
+
+    public static final ConfigKey<Long> EXPORT_HISTORY_BYTES = ConfigKey.heapBytes(
+            "export-history-bytes",
+            128L << 20,
+            8,
+            64L << 10,
+            1L << 40,
+            "Memory for entries that an exporter has not acknowledged; an exporter that falls further behind gets a snapshot");
 
     private static final long CLIENT_MEMORY_LEAST = 1L << 20;
 
@@ -79,6 +87,7 @@ public final class PartSettings {
                 Setting.active(PARTS, INTERCEPTORS),
                 Setting.active(PARTS, AUTHENTICATORS),
                 Setting.active(PARTS, EXPORTERS),
+                Setting.active(PARTS, EXPORT_HISTORY_BYTES),
                 Setting.active(PARTS, PLUGIN_DIR),
                 Setting.active(PARTS, ROW_CACHE_BYTES),
                 Setting.active(PARTS, INDEX_CHECKPOINT_BYTES),

@@ -1,0 +1,79 @@
+package io.kvorum.server.wiring;
+
+import com.google.inject.Injector;
+import io.kvorum.engine.Engine;
+import io.kvorum.engine.export.ExportSettings;
+import io.kvorum.engine.export.Exports;
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.setting.PartSettings;
+import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.server.plugin.Port;
+import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.export.Exporter;
+import io.kvorum.spi.export.ExporterContext;
+import io.kvorum.spi.export.ExporterFactory;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the configured exporters, and registers their shutdown. */
+final class MemberExporters {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberExporters.class);
+    private static final long FLUSH_TIMEOUT_SECONDS = 5;
+
+    private record Context(NodeRuntime runtime, long clusterId, MemberId memberId) implements ExporterContext {}
+
+    private MemberExporters() {}
+
+    /** Called just before consensus is created, so that the exporters are flushed just after it has stopped. */
+    static void open(Injector injector) {
+        Configuration configuration = injector.getInstance(Configuration.class);
+        ThreadedNodeRuntime runtime = injector.getInstance(ThreadedNodeRuntime.class);
+        OpenResources resources = injector.getInstance(OpenResources.class);
+        NodeIdentity identity = injector.getInstance(NodeIdentity.class);
+        Context context = new Context(runtime, identity.clusterId(), identity.memberId());
+        Map<String, Exporter> exporters = new HashMap<>();
+        for (Part part : configuration.parts().of(Port.EXPORTER)) {
+            Exporter exporter =
+                    part.call(() -> ((ExporterFactory) part.factory()).create(configuration.of(part), context));
+            exporters.put(part.name(), resources.opened("exporter " + part.name(), exporter));
+        }
+        if (exporters.isEmpty()) {
+            return;
+        }
+        ExportSettings settings = new ExportSettings(
+                exporters,
+                configuration.get(PartSettings.EXPORT_HISTORY_BYTES),
+                injector.getInstance(DataDirectory.class).exportPositions());
+        Exports exports =
+                injector.getInstance(Engine.class).export(settings, injector.getInstance(PeerTransport.class));
+        resources.opened("exports", () -> finish(exports, runtime));
+    }
+
+    private static void finish(Exports exports, ThreadedNodeRuntime runtime)
+            throws InterruptedException, ExecutionException {
+        try {
+            CompletableFuture.anyOf(
+                            exports.finish().toCompletableFuture(),
+                            runtime.halted().toCompletableFuture())
+                    .get(FLUSH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException blocked) {
+            LOG.warn(
+                    "an exporter did not finish within {} s; it will continue from its last acknowledged position",
+                    FLUSH_TIMEOUT_SECONDS);
+        } finally {
+            exports.closeSnapshots();
+        }
+    }
+}

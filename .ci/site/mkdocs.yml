@@ -62,6 +62,7 @@ nav:
           - plugins/storage.md
           - plugins/peer-transport.md
           - plugins/client-transport.md
+          - plugins/exporter.md
       - spi-policy.md
   - Research:
       - simulation.md

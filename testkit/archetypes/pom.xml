@@ -21,6 +21,7 @@
     <module>consensus</module>
     <module>peer-transport</module>
     <module>client-transport</module>
+    <module>exporter</module>
   </modules>
 
   <build>

@@ -19,7 +19,7 @@ final class PartRulesTest {
     @Test
     void theKitQuotesEachRule() throws IOException {
         List<String> rules = new ArrayList<>();
-        for (String port : List.of("storage", "wal", "consensus", "peer-transport", "client-transport")) {
+        for (String port : List.of("storage", "wal", "consensus", "peer-transport", "client-transport", "exporter")) {
             rules.addAll(
                     rows(ROW, Page.of("docs/plugins/" + port + ".md").text().replace("`", "")));
         }

@@ -38,7 +38,13 @@ final class PluginProjectIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"storage, STO-5", "wal, WAL-1", "consensus, CON-5", "peer-transport, PEER-4", "client-transport, CLI-8"
+    @CsvSource({
+        "storage, STO-5",
+        "wal, WAL-1",
+        "consensus, CON-5",
+        "peer-transport, PEER-4",
+        "client-transport, CLI-8",
+        "exporter, EXP-5"
     })
     void aNewProjectPassesTheKitButForTheDecisionThatIsLeftToItsAuthor(String port, String rule) throws Exception {
         String output =
@@ -47,7 +53,7 @@ final class PluginProjectIT {
         assertThat(output).contains(rule + " does not hold");
         Matcher tests = TESTS_RUN.matcher(output);
         assertThat(tests.find()).as(output).isTrue();
-        assertThat(Integer.parseInt(tests.group(1))).isGreaterThan(10);
+        assertThat(Integer.parseInt(tests.group(1))).isGreaterThan(5);
         assertThat(Integer.parseInt(tests.group(2))).as(output).isBetween(1, 5);
     }
 

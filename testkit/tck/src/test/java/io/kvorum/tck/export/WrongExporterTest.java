@@ -1,0 +1,64 @@
+package io.kvorum.tck.export;
+
+import static io.kvorum.tck.ContractRun.notices;
+
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** For each rule, an exporter that breaks it fails the rule's test. */
+class WrongExporterTest {
+    static class AcknowledgesItsBuffer extends ListExporterContractTest {
+        @Override
+        Flaw flaw() {
+            return Flaw.ACKNOWLEDGES_ITS_BUFFER;
+        }
+    }
+
+    static class DoesNotFlush extends ListExporterContractTest {
+        @Override
+        Flaw flaw() {
+            return Flaw.DOES_NOT_FLUSH;
+        }
+    }
+
+    static class TruncatesOnResume extends ListExporterContractTest {
+        @Override
+        Flaw flaw() {
+            return Flaw.TRUNCATES_ON_RESUME;
+        }
+    }
+
+    static class OverwritesItsSuccessor extends ListExporterContractTest {
+        @Override
+        Flaw flaw() {
+            return Flaw.OVERWRITES_ITS_SUCCESSOR;
+        }
+    }
+
+    static class LeavesSnapshotsOpen extends ListExporterContractTest {
+        @Override
+        Flaw flaw() {
+            return Flaw.LEAVES_SNAPSHOTS_OPEN;
+        }
+    }
+
+    static class NeverReconnects extends ListExporterContractTest {
+        @Override
+        Flaw flaw() {
+            return Flaw.NEVER_RECONNECTS;
+        }
+    }
+
+    @TestFactory
+    List<DynamicTest> eachBrokenRuleIsNoticed() {
+        Class<?> right = ListExporterContractTest.class;
+        return List.of(
+                notices(right, AcknowledgesItsBuffer.class, "exp1_onlyStoredEntriesAreAcknowledged"),
+                notices(right, DoesNotFlush.class, "exp2_flushAcknowledgesEverything"),
+                notices(right, TruncatesOnResume.class, "exp3_repeatedEntriesLoseNothing"),
+                notices(right, OverwritesItsSuccessor.class, "exp4_aDeposedLeaderDoesNoDamage"),
+                notices(right, LeavesSnapshotsOpen.class, "exp5_exportContinuesAfterAGapAndSnapshotsAreClosed"),
+                notices(right, NeverReconnects.class, "exp6_anUnavailableDestinationFailsOnlyTheSession"));
+    }
+}

@@ -56,4 +56,14 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- For ./kvorum. Maven builds this module even if tests are skipped, because it is a test dependency; its jar then stays empty. -->
+    <profile>
+      <id>server-only</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -36,6 +36,9 @@ final class FirstStepsIT {
         run(directory, "git", "clone", "--quiet", "file://" + CHECKOUT, "clone");
         Path clone = directory.resolve("clone");
         assertThat(firstSteps(clone, clone.resolve("kvorum"))).contains("OK", "foo\nbar", "\"value\":\"YmFy\"");
+        assertThat(clone.resolve("testkit/tck/target/classes/io")).doesNotExist();
+        assertThat(clone.resolve("simulation/target/classes/io")).doesNotExist();
+        assertThat(Files.readString(directory.resolve("server.log"))).doesNotContain("building the startup cache");
     }
 
     @Test

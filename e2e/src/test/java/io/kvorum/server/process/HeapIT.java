@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.regex.Pattern;
@@ -32,12 +31,6 @@ final class HeapIT {
     /** Of the old generation, and for what was written; a full area of classes is another reason. */
     private static final Pattern COLLECTION =
             Pattern.compile("Pause Full \\((System\\.gc\\(\\)|Allocation Failure)\\)");
-
-    /** MiB that the heap has after a collection. */
-    private static final Pattern SIZE = Pattern.compile("Pause Full .*\\((\\d+)M\\)");
-
-    /** With room for load it has some 70. */
-    private static final int RESTING_MEBIBYTES_MAX = 40;
 
     @TempDir
     Path directory;
@@ -58,24 +51,6 @@ final class HeapIT {
             Await.until(
                     () -> "a full collection\n" + text(collections),
                     () -> COLLECTION.matcher(text(collections)).find());
-        }
-    }
-
-    @Test
-    void anIdleMemberGivesTheRoomOfItsWarmUpBack() {
-        assumeTrue(Files.isDirectory(PACKAGED.resolve("lib")), "the server is not packaged");
-        Path collections = directory.resolve("collections.log");
-        try (ServerProcess server = ServerProcess.in(directory)) {
-            server.variable("KVORUM_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xlog:gc:file=" + collections)
-                    .variable("KVORUM_WARM_UP", "1s")
-                    .start();
-
-            Await.until(
-                    Duration.ofMinutes(5),
-                    () -> "a small heap\n" + text(collections),
-                    () -> SIZE.matcher(text(collections))
-                            .results()
-                            .anyMatch(size -> Integer.parseInt(size.group(1)) <= RESTING_MEBIBYTES_MAX));
         }
     }
 

@@ -41,7 +41,7 @@ final class LanePlacement {
 
     /**
      * Priority of the thread of such a lane. What nobody waits for is behind: a gigabyte that another member gets, or a store that is
-     * written anew, may take longer, but no client's call. Not every JVM passes priorities on; the launcher's flags make ours do so.
+     * written anew, may take longer, but no client's call. On Linux the JVM applies priorities only with -XX:ThreadPriorityPolicy=1.
      */
     static int priorityOf(LaneKind kind) {
         return kind == LaneKind.BACKGROUND ? Thread.MIN_PRIORITY : Thread.NORM_PRIORITY;

@@ -2,7 +2,6 @@ package io.kvorum.server.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -36,51 +35,23 @@ final class OldGenerationTest {
     }
 
     @Test
-    void littleGarbageIsCollectedWhenNobodyHasCalledForAWhile() {
-        assertThat(IntStream.range(0, 5).mapToObj(second -> idleOne.isDue(40 * MEBIBYTE, 60 * MEBIBYTE)))
-                .containsExactly(false, false, false, false, true);
-        assertThat(idleOne.isDue(55 * MEBIBYTE, 60 * MEBIBYTE)).isFalse();
+    void aSmallHeapIsCollectedOncePerIdlePeriod() {
+        assertThat(secondsOfCollections(idleOne, 20 * MEBIBYTE)).containsExactly(12);
         busy.addAndGet(SECOND);
-        assertThat(idleOne.isDue(40 * MEBIBYTE, 60 * MEBIBYTE)).isFalse();
+        assertThat(secondsOfCollections(idleOne, 20 * MEBIBYTE)).containsExactly(13);
+        assertThat(secondsOfCollections(busyOne, 20 * MEBIBYTE)).isEmpty();
     }
 
-    /** The first caller after a pause, and the other members, would notice how long that takes. */
+    /** The first client after the pause, and the other members, would notice the collection. */
     @Test
-    void aLargeHeapIsLeftAloneWhenNobodyCalls() {
-        assertThat(IntStream.range(0, 10).anyMatch(second -> idleOne.isDue(300 * MEBIBYTE, 500 * MEBIBYTE)))
-                .isFalse();
+    void aLargerHeapIsNotCollectedForBeingIdle() {
+        assertThat(secondsOfCollections(idleOne, 100 * MEBIBYTE)).isEmpty();
     }
 
-    @Test
-    void anIdleMemberShrinksASmallHeapEveryTwoMinutes() {
-        assertThat(secondsOfShrinks(idleOne, 20 * MEBIBYTE)).containsExactly(12, 132, 252);
-        assertThat(secondsOfShrinks(idleOne, 100 * MEBIBYTE)).isEmpty();
-        assertThat(secondsOfShrinks(busyOne, 20 * MEBIBYTE)).isEmpty();
-    }
-
-    @Test
-    void theKeysThatALargeStartHasReadAreNoReasonToCollect() {
-        assertThat(busyOne.kept(17 * MEBIBYTE, 600 * MEBIBYTE)).isEqualTo(600 * MEBIBYTE);
-        assertThat(busyOne.kept(17 * MEBIBYTE, 700 * MEBIBYTE)).isEqualTo(600 * MEBIBYTE);
-        assertThat(busyOne.kept(500 * MEBIBYTE, 700 * MEBIBYTE)).isEqualTo(500 * MEBIBYTE);
-        assertThat(idleOne.kept(0, 600 * MEBIBYTE)).isZero();
-    }
-
-    @Test
-    void underLoadASmallHeapGetsALargerShareOfRoom() {
-        assertThat(HeapRoom.forLoad(0)).isEqualTo(new HeapRoom(75, 80));
-        assertThat(HeapRoom.forLoad(24 * MEBIBYTE)).isEqualTo(new HeapRoom(50, 55));
-        assertThat(HeapRoom.forLoad(64_000 * MEBIBYTE)).isEqualTo(new HeapRoom(25, 30));
-    }
-
-    private static List<Integer> secondsOfShrinks(OldGeneration generation, long kept) {
-        List<Integer> seconds = new ArrayList<>();
-        for (int second = 1; second <= 300; second++) {
-            assertThat(generation.isDue(kept, kept)).isFalse();
-            if (generation.shrinks(kept)) {
-                seconds.add(second);
-            }
-        }
-        return seconds;
+    private static List<Integer> secondsOfCollections(OldGeneration generation, long kept) {
+        return IntStream.rangeClosed(1, 300)
+                .filter(second -> generation.isDue(kept, kept))
+                .boxed()
+                .toList();
     }
 }

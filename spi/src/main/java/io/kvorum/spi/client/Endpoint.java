@@ -35,18 +35,4 @@ public record Endpoint(String url, Set<Traffic> traffic, Optional<TlsIdentity> t
     public static Endpoint plain(String url) {
         return new Endpoint(url, Set.of(Traffic.GRPC, Traffic.HTTP), Optional.empty());
     }
-
-    // Written out, as every start needs it: the JVM would generate classes for the implicit one (see StartCostIT).
-    @Override
-    public final boolean equals(Object other) {
-        return other instanceof Endpoint endpoint
-                && url.equals(endpoint.url)
-                && traffic.equals(endpoint.traffic)
-                && tls.equals(endpoint.tls);
-    }
-
-    @Override
-    public final int hashCode() {
-        return url.hashCode();
-    }
 }

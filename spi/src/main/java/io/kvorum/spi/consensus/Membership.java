@@ -59,17 +59,4 @@ public record Membership(List<Member> members, List<MemberId> removed) {
     public List<MemberId> learners() {
         return members.stream().filter(Member::learner).map(Member::id).toList();
     }
-
-    // Written out, as every start needs it: the JVM would generate classes for the implicit one (see StartCostIT).
-    @Override
-    public final boolean equals(Object other) {
-        return other instanceof Membership membership
-                && members.equals(membership.members)
-                && removed.equals(membership.removed);
-    }
-
-    @Override
-    public final int hashCode() {
-        return 31 * members.hashCode() + removed.hashCode();
-    }
 }

@@ -1,6 +1,5 @@
 package io.kvorum.spi.storage;
 
-import java.util.Objects;
 
 /**
  * A named set of rows with an order of its own.
@@ -16,15 +15,7 @@ public record Keyspace(String name, Keyspace.KeyShape shape, Keyspace.SizeClass 
         }
     }
 
-    // Written out, as every start needs it: the JVM would generate classes for the implicit one (see StartCostIT).
-    @Override
-    public final boolean equals(Object other) {
-        return other instanceof Keyspace keyspace
-                && name.equals(keyspace.name)
-                && Objects.equals(shape, keyspace.shape)
-                && size == keyspace.size;
-    }
-
+    /** By name only, because the hash code of an enum constant differs between runs, and simulations must not. */
     @Override
     public final int hashCode() {
         return name.hashCode();
@@ -66,17 +57,6 @@ public record Keyspace(String name, Keyspace.KeyShape shape, Keyspace.SizeClass 
 
         public boolean isFixed() {
             return lengthMin == lengthMax;
-        }
-
-        // Written out for the same reason as that of the keyspace.
-        @Override
-        public final boolean equals(Object other) {
-            return other instanceof KeyShape shape && lengthMin == shape.lengthMin && lengthMax == shape.lengthMax;
-        }
-
-        @Override
-        public final int hashCode() {
-            return 31 * lengthMin + lengthMax;
         }
     }
 }

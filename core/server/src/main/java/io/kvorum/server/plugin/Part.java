@@ -40,20 +40,6 @@ public record Part(Port port, ComponentFactory<?, ?> factory, String plugin) {
         return key.plainName() ? key.name() : port.prefix() + "-" + name() + "-" + key.name();
     }
 
-    // Written out, as every start needs it: the JVM would generate classes for the implicit one (see StartCostIT).
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Part part
-                && port == part.port
-                && factory.equals(part.factory)
-                && plugin.equals(part.plugin);
-    }
-
-    @Override
-    public int hashCode() {
-        return factory.hashCode();
-    }
-
     /** The plug-in as an operator knows it: its name, and the jar that it lies in, whose name mostly has a version. */
     public String origin() {
         Class<?> type = factory.getClass();

@@ -100,15 +100,4 @@ public record UrlList(List<String> urls) {
     public String toString() {
         return String.join(",", urls);
     }
-
-    // Written out, as every start needs it: the JVM would generate classes for the implicit one (see StartCostIT).
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof UrlList list && urls.equals(list.urls);
-    }
-
-    @Override
-    public int hashCode() {
-        return urls.hashCode();
-    }
 }

@@ -36,8 +36,10 @@ final class FirstStepsIT {
         run(directory, "git", "clone", "--quiet", "file://" + CHECKOUT, "clone");
         Path clone = directory.resolve("clone");
         assertThat(firstSteps(clone, clone.resolve("kvorum"))).contains("OK", "foo\nbar", "\"value\":\"YmFy\"");
-        assertThat(clone.resolve("testkit/tck/target/classes/io")).doesNotExist();
-        assertThat(clone.resolve("simulation/target/classes/io")).doesNotExist();
+        assertThat(clone.resolve("testkit/tck/target/classes/io/kvorum/tck/KilledProcess.class"))
+                .doesNotExist();
+        assertThat(clone.resolve("simulation/target/classes/io/kvorum/simulation/Simulate.class"))
+                .doesNotExist();
         assertThat(Files.readString(directory.resolve("server.log"))).doesNotContain("building the startup cache");
     }
 

@@ -1,6 +1,5 @@
 package io.kvorum.spi.storage;
 
-
 /**
  * A named set of rows with an order of its own.
  *

@@ -7,6 +7,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.transport.grpc.connection.CallConnection;
 import io.kvorum.transport.grpc.connection.ConnectionFrames;
@@ -18,6 +19,7 @@ import io.kvorum.transport.grpc.wire.Exchange;
 import io.kvorum.transport.grpc.wire.Inbound;
 import io.kvorum.transport.grpc.wire.ServedMethod;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** A call that gRPC's own server has taken. It calls the listener's methods on the event loop of the connection. */
@@ -47,6 +49,22 @@ final class LibraryCall<Q, A> extends ServerCall.Listener<Inbound<Q>> implements
         // A unary call rejects surplus messages. grpc-java would buffer those that were not requested, outside the
         // memory budget.
         call.request(unary ? Integer.MAX_VALUE : 1);
+        Context context = Context.current();
+        if (context.getDeadline() != null) {
+            context.addListener(this::answerIfExpired, Runnable::run);
+        }
+    }
+
+    /** Runs before grpc-java's own listener, which only resets the stream: to a client that would look like a cancellation (R38). */
+    private void answerIfExpired(Context context) {
+        if (responded || !(context.cancellationCause() instanceof TimeoutException)) {
+            return;
+        }
+        listener.onCancel(true);
+        // Only now can no other thread begin a response.
+        if (!responded) {
+            end(StatusCode.DEADLINE_EXCEEDED, ErrorCode.CONTEXT_DEADLINE_EXCEEDED.text());
+        }
     }
 
     static <Q, A> ServerCallHandler<Inbound<Q>, A> handler(

@@ -37,7 +37,7 @@ public final class CallArrival {
     /** The call has ended without an answer. */
     public void cancelled() {
         if (begunAtRead == connection.memory().reads()) {
-            connection.countWasted();
+            refused();
         }
     }
 

@@ -96,6 +96,11 @@ public final class ConnectionFrames extends Http2FrameListenerDecorator implemen
                 if (stream.getProperty(callKey) == null && !isAnsweredRequest(stream)) {
                     // Its headers could not be read, or the client did not wait for the answer.
                     countWasted();
+                    boolean unreadable = httpStreams == null || !httpStreams.contains(stream);
+                    if (unreadable && !limits.allowIdleFrame()) {
+                        // Netty decodes an oversized header block to its end, which takes far longer than sending it.
+                        memory.hangUp();
+                    }
                 }
             }
         });

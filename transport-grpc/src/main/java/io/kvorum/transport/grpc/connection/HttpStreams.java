@@ -93,6 +93,10 @@ final class HttpStreams {
         return size;
     }
 
+    boolean contains(Http2Stream stream) {
+        return stream.getProperty(requestKey) != null;
+    }
+
     /** Whether a stream is one of these, and its answer was sent. */
     boolean isAnswered(Http2Stream stream) {
         RequestChannel request = stream.getProperty(requestKey);

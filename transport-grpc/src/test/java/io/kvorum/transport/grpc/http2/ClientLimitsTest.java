@@ -7,6 +7,7 @@ import io.kvorum.tck.client.ScriptedServices;
 import io.kvorum.transport.grpc.Stack;
 import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
+import io.netty.handler.codec.http2.Http2Headers;
 import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,25 @@ final class ClientLimitsTest {
                     .flush();
             assertThat(client.readHeaders().status()).hasToString("200");
             assertThat(client.readHeaders().get("grpc-status")).hasToString("0");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void r38_aCallEndsWithAStatusWhenItsDeadlinePasses(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket())) {
+            node.services.onPut((request, reply) -> {});
+            client.call(1, PUT, new byte[0], "grpc-timeout", "1H")
+                    .call(3, PUT, new byte[0], "grpc-timeout", "1n")
+                    .call(5, PUT, new byte[0], "grpc-timeout", "20m")
+                    .flush();
+            for (int expired = 0; expired < 2; expired++) {
+                Http2Headers end = client.readHeaders();
+                assertThat(end.get("grpc-status")).hasToString("4");
+                assertThat(end.get("grpc-message")).hasToString("context deadline exceeded");
+            }
+            expectStillServed(node, client, 7);
         }
     }
 

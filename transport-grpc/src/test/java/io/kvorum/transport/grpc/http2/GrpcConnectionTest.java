@@ -116,19 +116,6 @@ class GrpcConnectionTest {
         }
     }
 
-    @Test
-    void r38_aCallEndsWhenItsTimeIsOver() throws Exception {
-        node.services.onPut((request, reply) -> {});
-        try (FrameClient client = new FrameClient(node.socket())) {
-            client.call(1, PUT, REQUEST, "grpc-timeout", "1H")
-                    .call(3, PUT, REQUEST, "grpc-timeout", "20m")
-                    .flush();
-            Http2Headers end = client.readHeaders();
-            assertThat(end.get("grpc-status")).hasToString("4");
-            assertThat(end.get("grpc-message")).hasToString("context deadline exceeded");
-        }
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

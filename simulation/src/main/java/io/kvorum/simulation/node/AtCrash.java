@@ -1,6 +1,6 @@
 package io.kvorum.simulation.node;
 
-/** What a crash of its member does to a storage on real files. */
+/** What a crash of its member does to a storage or a log on real files. */
 public enum AtCrash {
     /**
      * The next life gets a copy of the files as they are, as after {@code kill -9}. For a storage that writes on lanes of its

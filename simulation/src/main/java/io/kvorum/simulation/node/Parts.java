@@ -1,6 +1,7 @@
 package io.kvorum.simulation.node;
 
 import io.kvorum.api.rpc.Services;
+import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.storage.StorageFactory;
@@ -84,14 +85,24 @@ public record Parts(
      * @param root every disk gets a folder of its own below, which is deleted when the run is over
      */
     public Parts withRealStorage(StorageFactory factory, Map<String, String> settings, Path root, AtCrash atCrash) {
-        Map<SimulatedDisk, StorageFactory> storages = Collections.synchronizedMap(new WeakHashMap<>());
+        return withStorage(onRealFiles(root, "disk-", atCrash, folder -> new RealStorage(factory, settings, folder)));
+    }
+
+    /** The same with a write-ahead log on real files. The parameters are those of {@link #withRealStorage}. */
+    public Parts withRealWal(WalFactory factory, Map<String, String> settings, Path root, AtCrash atCrash) {
+        Config config = RealStorage.config("write-ahead log", factory.configKeys(), settings);
+        return withWal(onRealFiles(root, "wal-", atCrash, folder -> new RealWal(factory, config, folder)));
+    }
+
+    private static <T> Function<SimulatedDisk, T> onRealFiles(
+            Path root, String prefix, AtCrash atCrash, Function<RealFolder, T> create) {
+        Map<SimulatedDisk, T> factories = Collections.synchronizedMap(new WeakHashMap<>());
         AtomicInteger disks = new AtomicInteger();
-        return withStorage(disk -> storages.computeIfAbsent(disk, first -> {
-            Path folder = root.resolve("disk-" + disks.incrementAndGet());
-            RealStorage storage = new RealStorage(factory, settings, folder, atCrash);
-            disk.onDiscard(storage::discard);
-            return storage;
-        }));
+        return disk -> factories.computeIfAbsent(disk, first -> {
+            RealFolder folder = new RealFolder(root.resolve(prefix + disks.incrementAndGet()), atCrash);
+            disk.onDiscard(folder::discard);
+            return create.apply(folder);
+        });
     }
 
     /** The same with something else between the node and the network. */

@@ -13,10 +13,6 @@
   <name>Kvorum benchmarks</name>
   <description>Measurements: JMH for apply and storage, and a load driver that speaks to any etcd endpoint.</description>
 
-  <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -313,7 +313,6 @@
         <configuration>
           <descriptors>
             <descriptor>src/main/assembly/directory.xml</descriptor>
-            <descriptor>src/main/assembly/archive.xml</descriptor>
           </descriptors>
           <finalName>kvorum-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
@@ -322,11 +321,25 @@
         </configuration>
         <executions>
           <execution>
+            <id>directory</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+          </execution>
+          <!-- Published, because projects generated from the archetypes take the launcher or the whole server from it -->
+          <execution>
             <id>archive</id>
             <phase>package</phase>
             <goals>
               <goal>single</goal>
             </goals>
+            <configuration>
+              <descriptors combine.self="override">
+                <descriptor>src/main/assembly/archive.xml</descriptor>
+              </descriptors>
+              <attach>true</attach>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -199,6 +199,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only for the build order: a generated project runs it -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- A client program as users write it. It runs on the same Netty and gRPC as the server -->
     <dependency>
       <groupId>io.etcd</groupId>

@@ -63,6 +63,7 @@ nav:
           - plugins/peer-transport.md
           - plugins/client-transport.md
           - plugins/exporter.md
+      - custom-server.md
       - spi-policy.md
   - Research:
       - simulation.md

@@ -13,9 +13,10 @@
   <artifactId>kvorum-archetypes</artifactId>
   <packaging>pom</packaging>
   <name>Kvorum archetypes</name>
-  <description>One Maven archetype for each port, made from the example on that port's page.</description>
+  <description>Maven archetypes: one for a custom server, and one for each extension point, made from the example on its page.</description>
 
   <modules>
+    <module>server</module>
     <module>storage</module>
     <module>wal</module>
     <module>consensus</module>

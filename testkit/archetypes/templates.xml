@@ -10,6 +10,15 @@
 <project default="templates">
   <property name="templates" location="${project.build.outputDirectory}/archetype-resources"/>
 
+  <!-- The module's folder is named after the extension point. The flag of one that takes a list is the plural -->
+  <basename property="point" file="${project.build.directory}/.."/>
+  <condition property="flag" value="${point}" else="${point}s">
+    <matches string="${point}" pattern="^(storage|wal|consensus|peer-transport)$"/>
+  </condition>
+  <condition property="simulated" else="false">
+    <matches string="${point}" pattern="^(storage|wal|consensus)$"/>
+  </condition>
+
   <macrodef name="adopt">
     <attribute name="files"/>
     <attribute name="folder"/>
@@ -38,11 +47,21 @@
       <fileset dir="../shared"/>
       <filterset>
         <filter token="archetype" value="${project.artifactId}"/>
+        <filter token="point" value="${point}"/>
+        <filter token="flag" value="${flag}"/>
+        <filter token="simulated" value="${simulated}"/>
+        <filter token="hdrhistogram.version" value="${hdrhistogram.version}"/>
+        <filter token="picocli.version" value="${picocli.version}"/>
         <filter token="version" value="${project.version}"/>
       </filterset>
     </copy>
     <adopt files="${example.sources}" folder="src/main/java"/>
     <adopt files="${example.tests}" folder="src/test/java"/>
+    <!-- Tests that the example does not pass, so that they exist only as templates -->
+    <copy todir="${templates}/src/test/java" overwrite="true">
+      <fileset dir="." includes="*.java.vm"/>
+      <globmapper from="*.vm" to="*"/>
+    </copy>
     <replace dir="${templates}/src/main/java" token="${gap.code}" value="${gap.replacement}" encoding="UTF-8" failOnNoReplacements="true"/>
   </target>
 </project>

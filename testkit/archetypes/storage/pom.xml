@@ -18,7 +18,7 @@
     <example.name>whole-file</example.name>
     <example.prefix>WholeFile</example.prefix>
     <example.sources>WholeFilePlugin.java WholeFileStorage.java RowMaps.java RowFile.java</example.sources>
-    <example.tests>WholeFileContractTest.java</example.tests>
+    <example.tests>WholeFileContractTest.java WholeFileInSimulation.java WholeFileSimulationTest.java</example.tests>
     <gap.code>frozen = true;</gap.code>
     <gap.replacement>// TODO STO-5: later batches change these rows. Decide how a snapshot keeps its own: copies, or versions.</gap.replacement>
   </properties>

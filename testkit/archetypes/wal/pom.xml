@@ -18,7 +18,7 @@
     <example.name>single-file</example.name>
     <example.prefix>SingleFile</example.prefix>
     <example.sources>SingleFilePlugin.java SingleFileLog.java RecordFile.java</example.sources>
-    <example.tests>SingleFileContractTest.java</example.tests>
+    <example.tests>SingleFileContractTest.java SingleFileSimulationTest.java</example.tests>
     <gap.code>requireWriter();</gap.code>
     <gap.replacement>// TODO WAL-1: two threads could mix their records. Decide how to refuse the second; requireWriter is one way.</gap.replacement>
   </properties>

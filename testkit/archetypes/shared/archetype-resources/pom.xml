@@ -40,6 +40,20 @@
       <version>${kvorum.version}</version>
       <scope>test</scope>
     </dependency>
+#if ("@simulated@" == "true")
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-simulation</artifactId>
+      <version>${kvorum.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.grpc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+#end
   </dependencies>
 
   <build>
@@ -61,6 +75,137 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
       </plugin>
+      <!-- Builds the folder for a server's plugins/: this jar and its runtime dependencies. No versions in the names, so an upgrade
+           replaces the old jar -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <executions>
+          <execution>
+            <id>plugin-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                  <overWrite>true</overWrite>
+                </artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}/plugins/${project.artifactId}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>plugin-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/plugins/${project.artifactId}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Measures a server with and without this plug-in; see README.md -->
+    <profile>
+      <id>compare</id>
+      <properties>
+        <compare.settings>--@flag@=${artifactId}</compare.settings>
+#if ("@point@" == "peer-transport")
+        <compare.options>--store-keys=100000 --seconds=2 --rounds=3 --members=3</compare.options>
+#else
+        <compare.options>--store-keys=100000 --seconds=2 --rounds=3</compare.options>
+#end
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>server</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>unpack</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>io.kvorum</groupId>
+                      <artifactId>kvorum-distribution</artifactId>
+                      <version>${kvorum.version}</version>
+                      <type>tar.gz</type>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+              <!-- Its other libraries are the server's. As a dependency, it would get the versions of this project instead -->
+              <execution>
+                <id>load-generator</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>io.kvorum</groupId>
+                      <artifactId>kvorum-benchmarks</artifactId>
+                      <version>${kvorum.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.hdrhistogram</groupId>
+                      <artifactId>HdrHistogram</artifactId>
+                      <version>@hdrhistogram.version@</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>info.picocli</groupId>
+                      <artifactId>picocli</artifactId>
+                      <version>@picocli.version@</version>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/load-generator</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <commandlineArgs>-Dslf4j.internal.verbosity=ERROR -Xmx1g -XX:+UseParallelGC
+                    -cp target/load-generator/*:target/kvorum-${kvorum.version}/lib/*
+                    io.kvorum.benchmarks.compare.CompareParts target/kvorum-${kvorum.version}/bin/kvorum target/plugins
+                    default= "${project.artifactId}=${compare.settings}" --directory=target/comparison
+                    --plots=target/comparison.svg ${compare.options}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -3,38 +3,82 @@ package io.kvorum.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kvorum.server.Kvorum;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Does what the page for authors of plug-ins says, in an empty folder, with what stands on the pages. */
+/** Follows the pages for plug-in authors. To save time, one Maven run generates all projects, and another tests them all. */
 final class PluginProjectIT {
     private static final Pattern TESTS_RUN =
             Pattern.compile("Tests run: (\\d+), Failures: (\\d+), Errors: 0, Skipped: \\d+\n");
 
     @TempDir
-    static Path shared;
+    static Path directory;
 
     private static SeparateBuild build;
-
-    @TempDir
-    Path directory;
+    private static List<String> points;
+    private static List<String> outputs;
 
     @BeforeAll
-    static void install() throws IOException {
-        build = new SeparateBuild(shared);
+    static void generateAndTestAll() throws Exception {
+        build = new SeparateBuild(directory).withArchive();
+        try (Stream<Path> modules = Files.list(Page.ROOT.resolve("testkit/archetypes"))) {
+            points = modules.filter(module -> Files.exists(module.resolve("pom.xml")) && !module.endsWith("server"))
+                    .map(module -> module.getFileName().toString())
+                    .sorted()
+                    .toList();
+        }
+        assumeTrue(
+                points.stream().allMatch(point -> build.has("kvorum-archetype-" + point)),
+                "the archetypes are not packaged");
+        generate();
+
+        writePom("<modules>" + forEachPoint("<module>%s/mine</module>") + "</modules>");
+        String output = build.run(
+                directory,
+                "test",
+                "-Dtest=*ContractTest",
+                "-Dmaven.test.failure.ignore",
+                "-DargLine=-XX:TieredStopAtLevel=1");
+        outputs = Stream.of(output.split("Building mine ")).skip(1).toList();
+    }
+
+    /** Runs the first command of the pages, which differ only in the archetype. */
+    private static void generate() throws IOException, InterruptedException {
+        String executions = forEachPoint("""
+            <execution>
+              <id>%1$s</id>
+              <phase>package</phase>
+              <goals><goal>generate</goal></goals>
+              <configuration>
+                <archetypeArtifactId>kvorum-archetype-%1$s</archetypeArtifactId>
+                <outputDirectory>%1$s</outputDirectory>
+              </configuration>
+            </execution>""");
+        writePom("<build><plugins><plugin><artifactId>maven-archetype-plugin</artifactId><version>"
+                + System.getProperty("archetype-plugin.version") + "</version><executions>" + executions
+                + "</executions></plugin></plugins></build>");
+        build.run(
+                directory,
+                command("storage")
+                        .replace("mvn -B archetype:generate", "package")
+                        .split(" "));
+        for (String point : points) {
+            // The projects of one reactor need different coordinates.
+            replace(project(point).resolve("pom.xml"), "<groupId>com.example<", "<groupId>com.example." + point + "<");
+        }
     }
 
     @ParameterizedTest
@@ -46,10 +90,11 @@ final class PluginProjectIT {
         "client-transport, CLI-8",
         "exporter, EXP-5"
     })
-    void aNewProjectPassesTheKitButForTheDecisionThatIsLeftToItsAuthor(String port, String rule) throws Exception {
-        String output =
-                build.run(generate(port), "test", "-Dmaven.test.failure.ignore", "-DargLine=-XX:TieredStopAtLevel=1");
+    void aNewProjectPassesTheKitButForTheDecisionThatIsLeftToItsAuthor(String point, String rule) {
+        assertThat(command(point)).isEqualTo(command("storage").replace("archetype-storage", "archetype-" + point));
+        assertThat(project(point).resolve("README.md")).content().containsPattern("--" + point + "s?=mine");
 
+        String output = outputs.get(points.indexOf(point));
         assertThat(output).contains(rule + " does not hold");
         Matcher tests = TESTS_RUN.matcher(output);
         assertThat(tests.find()).as(output).isTrue();
@@ -58,39 +103,61 @@ final class PluginProjectIT {
     }
 
     @Test
-    void withThatDecisionMadeItPassesTheKitAndServes() throws Exception {
-        Path project = generate("consensus");
-        Path source = project.resolve("src/main/java/com/example/MyConsensus.java");
-        Files.writeString(source, Files.readString(source).replace("(0L); // TODO", "(committed); //"));
+    @EnabledOnOs(OS.LINUX)
+    void withThatDecisionMadeItIsTestedSimulatedPackagedAndCompared() throws Exception {
+        Path project = project("storage");
+        Path source = project.resolve("src/main/java/com/example/MyStorage.java");
+        String libraryVersion = Files.readString(Page.ROOT.resolve("pom.xml")).split("</?pcollections.version>")[1];
+        replace(source, "// TODO STO-5", "frozen = true; //");
+        replace(
+                project.resolve("pom.xml"),
+                "<!-- The server has it -->",
+                "<dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>"
+                        + libraryVersion + "</version></dependency>");
 
-        assertThat(build.run(project, "package")).containsPattern(TESTS_RUN);
+        String output = build.run(
+                project,
+                "verify",
+                "-Pcompare",
+                "-Dseeds=1",
+                "-DargLine=-XX:TieredStopAtLevel=1",
+                "-Dcompare.options=--workloads=put1 --rounds=1 --seconds=0.2 --warmup=0.1 --no-empty-call");
 
-        Path plugins = Files.createDirectory(directory.resolve("plugins"));
-        Files.copy(project.resolve("target/mine-1.0-SNAPSHOT.jar"), plugins.resolve("mine.jar"));
-        try (Kvorum server = Kvorum.embedded()
-                .inMemory()
-                .setting("plugin-dir", plugins.toString())
-                .setting("consensus", "mine")
-                .port(0)
-                .start()) {
-            HttpRequest put = HttpRequest.newBuilder(URI.create(server.clientEndpoint() + "/v3/kv/put"))
-                    .POST(HttpRequest.BodyPublishers.ofString("{\"key\": \"Zm9v\", \"value\": \"YmFy\"}"))
-                    .build();
-            assertThat(HttpClient.newHttpClient()
-                            .send(put, BodyHandlers.ofString())
-                            .body())
-                    .contains("\"revision\":\"2\"");
-        }
+        assertThat(output)
+                .contains("in com.example.MyContractTest", "in com.example.MySimulationTest")
+                .contains("| mine vs. default |", "| put1 | failures | 0 | 0 |");
+        assertThat(project.resolve("target/plugins/mine").toFile().list())
+                .containsExactlyInAnyOrder("mine.jar", "pcollections.jar");
     }
 
-    /** Runs the first command of a port's page, with the release of the Maven plug-in that this build has fetched. */
-    private Path generate(String port) throws IOException, InterruptedException {
-        assumeTrue(build.has("kvorum-archetype-" + port), "the archetypes are not packaged");
-        String plugin =
-                "org.apache.maven.plugins:maven-archetype-plugin:" + System.getProperty("archetype-plugin.version");
-        String command =
-                Page.of("docs/plugins/" + port + ".md").blocks("sh").get(0).code();
-        build.run(directory, command.replace("mvn -B archetype", plugin).split("[\\s\\\\]+"));
-        return directory.resolve("mine");
+    private static String command(String point) {
+        String code =
+                Page.of("docs/plugins/" + point + ".md").blocks("sh").get(0).code();
+        return code.strip().replaceAll("[\\s\\\\]+", " ");
+    }
+
+    private static Path project(String point) {
+        return directory.resolve(point).resolve("mine");
+    }
+
+    private static String forEachPoint(String format) {
+        return points.stream().map(format::formatted).collect(Collectors.joining());
+    }
+
+    private static void writePom(String content) throws IOException {
+        Files.writeString(directory.resolve("pom.xml"), """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>test</groupId>
+              <artifactId>all</artifactId>
+              <version>1</version>
+              <packaging>pom</packaging>
+              %s
+            </project>""".formatted(content));
+    }
+
+    private static void replace(Path file, String text, String replacement) throws IOException {
+        assertThat(file).content().contains(text);
+        Files.writeString(file, Files.readString(file).replace(text, replacement));
     }
 }

@@ -46,6 +46,12 @@ final class SeparateBuild {
         return Files.exists(installed(artifact, "jar"));
     }
 
+    /** Also installs the server's archive, which is large and which few builds need. */
+    SeparateBuild withArchive() throws IOException {
+        install(MODULES.resolve("distribution/target/kvorum-" + VERSION + ".tar.gz"), "kvorum-distribution", "tar.gz");
+        return this;
+    }
+
     private void installModules(Path parent, String prefix) throws IOException {
         try (Stream<Path> modules = Files.list(parent)) {
             for (Path module : modules.sorted().toList()) {

@@ -1,21 +1,18 @@
-package io.kvorum.docs;
+package io.kvorum.docs.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.docs.examples.WholeFileInSimulation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class PluginExamplesSimulationTest {
-    @TempDir
-    Path directory;
-
+final class WholeFileSimulationTest {
     @Test
-    void theStorageOfThePageKeepsItsPromisesThroughCrashes() {
-        for (long seed = 1; seed <= 3; seed++) {
+    void aMemberSurvivesCrashes(@TempDir Path directory) {
+        for (long seed = 1; seed <= Long.getLong("seeds", 3); seed++) {
             assertThat(WholeFileInSimulation.run(seed, directory.resolve("seed-" + seed))
                             .violations())
+                    .as("violations with seed %d", seed)
                     .isEmpty();
         }
     }

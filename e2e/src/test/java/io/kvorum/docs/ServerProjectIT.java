@@ -1,0 +1,93 @@
+package io.kvorum.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kvorum.server.process.PackagedServer;
+import io.kvorum.server.process.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the page "Custom server" from an empty folder to a running member. */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+final class ServerProjectIT {
+    private static final Page PAGE = Page.of("docs/custom-server.md");
+    private static final String NAME = "my-server-1.0-SNAPSHOT";
+
+    @TempDir
+    static Path directory;
+
+    private static Path project;
+    private static Path home;
+
+    @BeforeAll
+    static void generateAndPackage() throws Exception {
+        SeparateBuild build = new SeparateBuild(directory).withArchive();
+        assumeTrue(build.has("kvorum-archetype-server"), "the archetypes are not packaged");
+        String plugin =
+                "org.apache.maven.plugins:maven-archetype-plugin:" + System.getProperty("archetype-plugin.version");
+        String generate = PAGE.blocks("sh").get(0).code();
+        build.run(directory, generate.replace("mvn -B archetype", plugin).split("[\\s\\\\]+"));
+        project = directory.resolve("my-server");
+        build.run(project, "package");
+
+        home = project.resolve(NAME);
+        shell().succeed(PAGE.blocks("sh").get(1).code().strip() + " --print-config > settings.txt");
+    }
+
+    @Test
+    void theArchiveHasTheLauncherAndTheNeededJarsInAtMost60Megabytes() throws IOException {
+        assertThat(Files.size(project.resolve("target/" + NAME + ".tar.gz"))).isLessThan(60_000_000);
+        assertThat(home.toFile().list()).containsExactlyInAnyOrder("bin", "conf", "lib", "LICENSE", "NOTICE");
+        assertThat(home.resolve("bin").toFile().list()).containsExactly("kvorum");
+        assertThat(home.resolve("conf").toFile().list()).containsExactlyInAnyOrder("jvm.options", "defaults.yml");
+        assertThat(home.resolve("lib").toFile().list())
+                .noneMatch(jar -> jar.matches("(chronicle|mapdb|kvorum-(ctl|utl|console|transport-http))-.*"));
+        assertThat(project.resolve("settings.txt"))
+                .content()
+                .containsPattern("storage: rocksdb +# default of this build");
+    }
+
+    @Test
+    void itIsPreparedAndServesWithoutFlagsForItsPlugins() throws IOException {
+        shell().succeed(NAME + "/bin/kvorum prepare");
+        try (Stream<Path> files = Files.list(home.resolve("lib/prepared"))) {
+            assertThat(files).anyMatch(file -> file.toString().endsWith(".cache"));
+        }
+
+        try (ServerProcess server = ServerProcess.packagedIn(home, project)) {
+            server.start();
+            shell().variable("ETCDCTL_ENDPOINTS", server.endpoint()).type(Typed.in("$ kvorumctl put a b\nOK"));
+        }
+        assertThat(project.resolve("default.etcd/member/kvorum.identity"))
+                .content()
+                .contains("rocksdb");
+    }
+
+    @Test
+    void theExcludedLogIsRefusedWithTheReason() {
+        try (ServerProcess server = ServerProcess.packagedIn(home, directory)) {
+            List<String> flags = List.of(
+                    "--wal=chronicle",
+                    "--listen-client-urls=http://127.0.0.1:0",
+                    "--advertise-client-urls=http://127.0.0.1:0",
+                    "--listen-peer-urls=http://127.0.0.1:0");
+            assertThat(server.run(flags).exitStatus()).isOne();
+            assertThat(server.log()).contains("needs the net.openhft libraries", "--wal=file");
+        }
+    }
+
+    private static Shell shell() {
+        return new Shell(project)
+                .variable("JAVA_HOME", System.getProperty("java.home"))
+                .variable("PATH", PackagedServer.HOME.resolve("bin") + ":" + System.getenv("PATH"));
+    }
+}

@@ -1,0 +1,128 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>${groupId}</groupId>
+  <artifactId>${artifactId}</artifactId>
+  <version>${version}</version>
+  <packaging>pom</packaging>
+
+  <properties>
+    <kvorum.version>@project.version@</kvorum.version>
+    <!-- linux64 (x86-64) or linux-aarch64, both also with -musl; osx-arm64, osx-x86_64; or * for all, which adds 85 MB -->
+    <rocksdb.platform>linux64</rocksdb.platform>
+  </properties>
+
+  <!-- The server and its plug-ins. conf/defaults.yml selects among them -->
+  <dependencies>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-distribution</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-consensus-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-transport-grpc</artifactId>
+    </dependency>
+    <!-- The write-ahead log "file". Remove the exclusion to get "chronicle" too -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-wal-chronicle</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>net.openhft</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-storage-rocksdb</artifactId>
+    </dependency>
+    <!-- Add more plug-ins here -->
+  </dependencies>
+
+  <!-- The versions of Kvorum's modules, and of the libraries that they were tested with -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-parent</artifactId>
+        <version>${kvorum.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <build>
+    <plugins>
+      <!-- Takes the launcher and its JVM options from Kvorum's own archive -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.kvorum</groupId>
+                  <artifactId>kvorum-distribution</artifactId>
+                  <version>${kvorum.version}</version>
+                  <type>tar.gz</type>
+                </artifactItem>
+              </artifactItems>
+              <includes>*/bin/kvorum,*/conf/*,*/LICENSE,*/NOTICE</includes>
+              <outputDirectory>${project.build.directory}/launcher</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- RocksDB's jar has native libraries for 15 platforms. This copies it with only one -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target xmlns:if="ant:if">
+                <delete dir="${project.build.directory}/native"/>
+                <zip destfile="${project.build.directory}/native/rocksdbjni.jar" if:set="org.rocksdb:rocksdbjni:jar">
+                  <zipfileset src="#[[${org.rocksdb:rocksdbjni:jar}]]#" includes="org/** META-INF/** librocksdbjni-${rocksdb.platform}.*"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/assembly/server.xml</descriptor>
+              </descriptors>
+              <appendAssemblyId>false</appendAssemblyId>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -24,7 +24,9 @@ final class PluginVersionsTest {
     static Stream<Path> poms() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/it"))) {
             return Stream.concat(
-                    Stream.of(Path.of("../testkit/archetypes/shared/archetype-resources/pom.xml")),
+                    Stream.of(
+                            Path.of("../testkit/archetypes/shared/archetype-resources/pom.xml"),
+                            Path.of("../testkit/archetypes/server/src/main/resources/archetype-resources/pom.xml")),
                     files.filter(file -> file.endsWith("pom.xml")).toList().stream());
         }
     }

@@ -1,5 +1,6 @@
 package io.kvorum.docs.examples;
 
+// region page
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.simulation.DefaultParts;
@@ -26,3 +27,4 @@ final class SingleFileSimulationTest {
         }
     }
 }
+// endregion

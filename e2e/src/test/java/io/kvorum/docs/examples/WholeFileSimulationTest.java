@@ -1,5 +1,6 @@
 package io.kvorum.docs.examples;
 
+// region page
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -17,3 +18,4 @@ final class WholeFileSimulationTest {
         }
     }
 }
+// endregion

@@ -78,6 +78,9 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The jar's Automatic-Module-Name. Every published module sets it, and never changes it -->
+    <kvorum.module.name/>
+
     <!-- This failsafe does not heed skipTests by itself, so -DskipTests would still run the slowest tests of all -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -852,6 +855,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <manifestEntries>
+                <Automatic-Module-Name>${kvorum.module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -12,6 +12,10 @@
   <name>Kvorum api</name>
   <description>etcd's messages, the services that transports call, their errors and their encoded answers.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.api</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -13,6 +13,10 @@
   <name>Kvorum journal</name>
   <description>Consensus by a journal that a PostgreSQL database keeps.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.journal</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

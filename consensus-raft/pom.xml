@@ -13,6 +13,10 @@
   <name>Kvorum Raft</name>
   <description>Consensus by Raft: a pure core that decides, and a driver that acts.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.raft</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

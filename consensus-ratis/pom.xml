@@ -13,6 +13,10 @@
   <name>Kvorum on Apache Ratis</name>
   <description>Consensus by Apache Ratis, with its own log.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.ratis</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

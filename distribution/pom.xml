@@ -13,6 +13,10 @@
   <name>Kvorum distribution</name>
   <description>The composition root: Guice wiring, the embedding API, launchers and packages.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.server</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>
@@ -203,7 +207,6 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
-              <Automatic-Module-Name>io.kvorum.server</Automatic-Module-Name>
               <Add-Opens>java.base/java.lang.reflect java.base/sun.nio.ch</Add-Opens>
               <Add-Exports>java.base/jdk.internal.ref</Add-Exports>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>

@@ -14,6 +14,7 @@
   <description>Whole nodes in one thread, in virtual time, from a seed, with crashes at every durable step.</description>
 
   <properties>
+    <kvorum.module.name>io.kvorum.simulation</kvorum.module.name>
     <kvorum.test.forks>2</kvorum.test.forks>
   </properties>
 

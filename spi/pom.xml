@@ -13,6 +13,10 @@
   <name>Kvorum SPI</name>
   <description>Kvorum's extension points, the plug-in entry point, typed settings and the runtime.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.spi</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <!-- Optional, so that a storage or log plug-in compiles without protobuf -->
     <dependency>

@@ -14,6 +14,7 @@
   <description>The default storage backend: MapDB's B+tree over a journalling volume that survives kills and power loss.</description>
 
   <properties>
+    <kvorum.module.name>io.kvorum.storage.mapdb</kvorum.module.name>
     <kvorum.test.forks>2</kvorum.test.forks>
   </properties>
 

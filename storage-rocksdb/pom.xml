@@ -13,6 +13,10 @@
   <name>Kvorum storage: RocksDB</name>
   <description>A storage backend on RocksDB, for more data than fit into memory.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.storage.rocksdb</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

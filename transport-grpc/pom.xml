@@ -13,6 +13,10 @@
   <name>Kvorum transport gRPC</name>
   <description>KV, Watch, Lease and health over gRPC: the client transports grpc and grpc-direct, and the peer transport grpc.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.transport.grpc</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -13,6 +13,10 @@
   <name>Kvorum transport HTTP</name>
   <description>JSON gateway, health, version and metrics over HTTP/1.1: the client transport named http.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.transport.http</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

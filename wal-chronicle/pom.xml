@@ -14,6 +14,7 @@
   <description>The default write-ahead log: one preallocated Chronicle queue per segment, with checksums, barrier and recovery of our own.</description>
 
   <properties>
+    <kvorum.module.name>io.kvorum.wal.chronicle</kvorum.module.name>
     <kvorum.test.forks>2</kvorum.test.forks>
   </properties>
 

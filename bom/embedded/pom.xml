@@ -13,6 +13,10 @@
   <description>The one dependency of a program that runs a server within itself: the embedding API and all parts that Kvorum has.
     It has no code. A program that wants other parts depends on kvorum-distribution and on these.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.embedded</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

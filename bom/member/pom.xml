@@ -12,6 +12,10 @@
   <name>Kvorum member</name>
   <description>kvorum-embedded without a logging backend, for applications that choose their own. It has no code.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.member</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -14,6 +14,7 @@
   <description>A member that serves the replicated state of Kvorum: the way into the log, reads, watches, the care of the cluster.</description>
 
   <properties>
+    <kvorum.module.name>io.kvorum.engine</kvorum.module.name>
     <kvorum.test.forks>2</kvorum.test.forks>
   </properties>
 

@@ -13,6 +13,10 @@
   <name>Kvorum formats</name>
   <description>Readers shared by the client, the server and plug-ins: HPACK's Huffman code, PEM, DNS SRV records, memberships. Not a stable API.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.formats</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -13,6 +13,10 @@
   <name>Kvorum in memory</name>
   <description>Log, storage, single-member consensus and in-process peers in memory: an ordinary plug-in, short enough to be read.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.memory</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -13,6 +13,10 @@
   <name>Kvorum server</name>
   <description>Settings, cluster bootstrap, the data directory, the runtime and plug-in loading.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.server.core</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

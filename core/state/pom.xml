@@ -13,6 +13,10 @@
   <name>Kvorum state</name>
   <description>What all members of Kvorum have alike, without a member around it: keys and their history, leases, users, the cluster.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.state</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

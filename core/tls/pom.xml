@@ -13,6 +13,10 @@
   <name>Kvorum TLS</name>
   <description>Certificates, keys and authorities from files, for servers, members and tools; read again when they change.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.tls</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -13,6 +13,10 @@
   <name>Kvorum transport Netty</name>
   <description>The listener that client transports share: sockets, event loops, and telling protocols apart.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.transport.netty</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

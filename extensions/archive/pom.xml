@@ -13,6 +13,10 @@
   <name>Kvorum archive</name>
   <description>Continuous backup and point-in-time recovery.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.archive</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -13,6 +13,10 @@
   <name>Kvorum audit log</name>
   <description>An interceptor that logs who changed what.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.audit</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

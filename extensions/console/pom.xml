@@ -11,4 +11,8 @@
   <artifactId>kvorum-console</artifactId>
   <name>Kvorum console</name>
   <description>The pages that a member shows to browsers under /ui/: files alone, served by the client transport named http.</description>
+
+  <properties>
+    <kvorum.module.name>io.kvorum.console</kvorum.module.name>
+  </properties>
 </project>

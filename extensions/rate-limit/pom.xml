@@ -13,6 +13,10 @@
   <name>Kvorum rate limits</name>
   <description>An interceptor that limits request rates per user and key prefix.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.ratelimit</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -12,6 +12,10 @@
   <name>Kvorum for Spring Integration</name>
   <description>A Spring Integration LockRegistry backed by Kvorum or etcd.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.spring.integration</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -13,6 +13,10 @@
   <name>Kvorum token login</name>
   <description>An authenticator for bearer tokens from an outside issuer, verified against the issuer's JWKS.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.tokenlogin</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

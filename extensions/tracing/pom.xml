@@ -13,6 +13,10 @@
   <name>Kvorum tracing</name>
   <description>An interceptor that creates OpenTelemetry spans.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.tracing</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -15,6 +15,11 @@
   <name>Kvorum archetypes</name>
   <description>Maven archetypes: one for a custom server, and one for each extension point, made from the example on its page.</description>
 
+  <properties>
+    <!-- The archetypes have no classes and are never on a module path, so they share one name -->
+    <kvorum.module.name>io.kvorum.archetype</kvorum.module.name>
+  </properties>
+
   <modules>
     <module>server</module>
     <module>storage</module>

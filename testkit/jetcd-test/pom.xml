@@ -13,6 +13,10 @@
   <description>The classes of io.etcd:jetcd-test and io.etcd:jetcd-launcher under their names, without containers: tests that use them
     change the dependency and nothing else.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.jetcd.test</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -14,6 +14,7 @@
     tests keep their own versions of Netty, gRPC and all the rest.</description>
 
   <properties>
+    <kvorum.module.name>io.kvorum.junit</kvorum.module.name>
     <kvorum.jar.content>${project.build.directory}/jar</kvorum.jar.content>
   </properties>
 
@@ -123,11 +124,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <classesDirectory>${kvorum.jar.content}</classesDirectory>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.kvorum.junit</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
         </configuration>
       </plugin>
     </plugins>

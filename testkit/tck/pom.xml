@@ -14,6 +14,7 @@
   <description>Contract tests for plug-ins, and a simulated runtime, disk and network to run parts in.</description>
 
   <properties>
+    <kvorum.module.name>io.kvorum.tck</kvorum.module.name>
     <kvorum.test.forks>2</kvorum.test.forks>
   </properties>
 

@@ -12,6 +12,10 @@
   <name>Kvorum testing</name>
   <description>Clusters of one to seven members for tests, in their JVM or as processes, with faults on demand.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.testing</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -12,6 +12,10 @@
   <name>Kvorum client</name>
   <description>A client of etcd's API that starts fast: failover, TLS, users, safe retries, watches without a gap, leases that are kept.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.client</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <!-- The messages only: gRPC and what it brings would take most of the start of a tool -->
     <dependency>

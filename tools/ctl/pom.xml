@@ -12,6 +12,10 @@
   <name>Kvorum ctl</name>
   <description>kvorumctl: the commands of etcdctl, for any cluster of Kvorum or etcd.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.ctl</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -12,6 +12,10 @@
   <name>Kvorum utl</name>
   <description>kvorumutl: the commands of etcdutl and more, for the data directories of stopped members and for snapshot files.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.utl</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <!-- Command lines are read and answered as those of kvorumctl -->
     <dependency>

@@ -4,21 +4,27 @@ import java.util.Optional;
 
 /** What must hold in the JVM before the first Chronicle class is loaded. */
 final class ChronicleEnvironment {
-    private static final String FLAGS = "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED"
-            + " --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"
-            + " --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED";
+    /** The module of Chronicle that uses the JDK's internals, if Chronicle is on the module path. */
+    private static final String CORE_MODULE = "chronicle.core";
 
     private ChronicleEnvironment() {}
 
     /**
-     * A sentence with the flags' names if {@code user} may not see what Chronicle needs: without them it would fail late, or fall
+     * A sentence with the flags' names if this JVM hides what Chronicle needs: without them it would fail late, or fall
      * back to reading only.
      */
-    static Optional<String> missingFlags(Module user) {
+    static Optional<String> missingFlags() {
+        Module user = Optional.ofNullable(ChronicleEnvironment.class.getModule().getLayer())
+                .flatMap(layer -> layer.findModule(CORE_MODULE))
+                .orElse(ChronicleEnvironment.class.getClassLoader().getUnnamedModule());
+        String target = user.isNamed() ? user.getName() : "ALL-UNNAMED";
         Module base = Object.class.getModule();
         return base.isOpen("java.lang.reflect", user) && base.isOpen("sun.nio.ch", user)
                 ? Optional.empty()
-                : Optional.of("log chronicle needs the JVM flags " + FLAGS
+                : Optional.of("log chronicle needs the JVM flags"
+                        + " --add-opens=java.base/java.lang.reflect=" + target
+                        + " --add-opens=java.base/sun.nio.ch=" + target
+                        + " --add-exports=java.base/jdk.internal.ref=" + target
                         + "; add them to the command line or to the manifest");
     }
 

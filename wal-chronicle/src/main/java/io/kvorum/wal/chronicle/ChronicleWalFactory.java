@@ -34,8 +34,7 @@ final class ChronicleWalFactory extends SegmentedLogFactory {
 
     @Override
     public Optional<String> obstacle() {
-        return ChronicleEnvironment.missingLibraries()
-                .or(() -> ChronicleEnvironment.missingFlags(ChronicleWalFactory.class.getModule()));
+        return ChronicleEnvironment.missingLibraries().or(ChronicleEnvironment::missingFlags);
     }
 
     @Override

@@ -51,6 +51,14 @@ final class ChildJvm {
         return output(builder.start());
     }
 
+    /** The program's output in a JVM that has the jars for this log, but no flags. */
+    static String runWithoutFlags(LogKind kind, Class<?> program, String... arguments)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder = builder(kind, program, arguments);
+        builder.command().removeAll(FLAGS);
+        return output(builder.start());
+    }
+
     /** What the program prints. */
     static String run(LogKind kind, Class<?> program, String... arguments) throws IOException, InterruptedException {
         return output(start(kind, program, arguments));

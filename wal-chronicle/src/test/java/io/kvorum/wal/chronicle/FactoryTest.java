@@ -97,15 +97,15 @@ final class FactoryTest {
     }
 
     private String probeWithoutFlags(LogKind opened) throws Exception {
-        return ChildJvm.run(
-                LogKind.FILE, FlagsProbe.class, temporary.resolve("wal").toString(), opened.name());
+        return ChildJvm.runWithoutFlags(
+                opened, FlagsProbe.class, temporary.resolve("wal").toString(), opened.name());
     }
 
     @Test
     void aLogKnowsWhetherItCanWorkHere() {
         assertThat(new ChronicleWalFactory().obstacle()).isEmpty();
         assertThat(new FileWalFactory().obstacle()).isEmpty();
-        assertThat(ChronicleEnvironment.missingFlags(Object.class.getModule())).isEmpty();
+        assertThat(ChronicleEnvironment.missingFlags()).isEmpty();
     }
 
     /** Opens a log, writes to it and says how it went. Arguments: its directory and kind. */

@@ -1,6 +1,7 @@
 package io.kvorum.server.config;
 
 import io.kvorum.state.schema.EngineRows;
+import java.lang.module.ModuleDescriptor;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -27,9 +28,11 @@ public final class Release {
         return "Kvorum " + version() + " (data version " + EngineRows.DATA_VERSION + ")";
     }
 
-    /** Kvorum's own version, from the manifest of its jar. */
+    /** Kvorum's own version, from the manifest of its jar. On the module path, the JVM reports only the module's version. */
     public static String version() {
         return Optional.ofNullable(Release.class.getPackage().getImplementationVersion())
+                .or(() -> Optional.ofNullable(Release.class.getModule().getDescriptor())
+                        .flatMap(ModuleDescriptor::rawVersion))
                 .orElse("development build");
     }
 

@@ -87,13 +87,20 @@ public final class Misfit {
         for (Throwable cause = broken; cause != null; cause = cause.getCause()) {
             if (cause instanceof NoClassDefFoundError && isClassName(cause.getMessage())) {
                 return Optional.of("it needs the class " + cause.getMessage().replace('/', '.')
-                        + ", which was not found."
-                        + (loader instanceof PluginClassLoader
-                                ? " Install a plug-in that needs libraries as a directory with all of their jars"
-                                : " Add the library that contains it to the class path"));
+                        + ", which was not found. " + remedyForMissingClass(loader));
             }
         }
         return Optional.empty();
+    }
+
+    private static String remedyForMissingClass(ClassLoader loader) {
+        if (loader instanceof PluginClassLoader) {
+            return "Install a plug-in that needs libraries as a directory with all of their jars";
+        }
+        // An automatic module cannot require the libraries that are explicit modules, so the JVM does not resolve them.
+        return Misfit.class.getModule().isNamed()
+                ? "Put its library on the module path, and start Java with --add-modules=ALL-MODULE-PATH"
+                : "Add the library that contains it to the class path";
     }
 
     private static String words(Throwable broken) {

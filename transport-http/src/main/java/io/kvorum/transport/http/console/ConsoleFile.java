@@ -15,7 +15,7 @@ import java.util.zip.GZIPOutputStream;
 
 /** A file of the console, in both forms in which it is sent. Any thread; the bytes are never changed. */
 final class ConsoleFile {
-    private static final String FOLDER = "/META-INF/kvorum/console/";
+    private static final String FOLDER = "META-INF/kvorum/console/";
 
     /** No name leads out of the folder. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9-]+\\.([a-z]+)");
@@ -41,7 +41,8 @@ final class ConsoleFile {
     /** Reads a file of the class path, if there is one of this name. */
     static Optional<ConsoleFile> read(String name) {
         var parts = NAME.matcher(name);
-        URL place = parts.matches() ? ConsoleFile.class.getResource(FOLDER + name) : null;
+        // Through the class loader: on the module path, Class.getResource would search only this jar.
+        URL place = parts.matches() ? ConsoleFile.class.getClassLoader().getResource(FOLDER + name) : null;
         String type = place == null ? null : TYPES.get(parts.group(1));
         if (place == null || type == null) {
             return Optional.empty();

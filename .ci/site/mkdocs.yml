@@ -45,6 +45,7 @@ nav:
       - kubernetes.md
       - settings.md
       - security.md
+      - rate-limits.md
       - data.md
       - recovery.md
       - kvorumutl.md
@@ -62,6 +63,7 @@ nav:
           - plugins/storage.md
           - plugins/peer-transport.md
           - plugins/client-transport.md
+          - plugins/interceptor.md
           - plugins/exporter.md
       - custom-server.md
       - spi-policy.md

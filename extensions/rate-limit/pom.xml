@@ -31,10 +31,6 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-tck</artifactId>
       <scope>test</scope>

@@ -28,6 +28,7 @@
     <module>peer-transport</module>
     <module>client-transport</module>
     <module>exporter</module>
+    <module>interceptor</module>
   </modules>
 
   <build>

@@ -23,7 +23,7 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-spi</artifactId>
     </dependency>
-    <!-- Only io.kvorum.tck.client names api types, and a client transport depends on them itself. -->
+    <!-- Only the contracts of client transports and interceptors name api types, and those plug-ins depend on them. -->
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-api</artifactId>

@@ -18,7 +18,7 @@
       <version>${kvorum.version}</version>
       <scope>provided</scope>
     </dependency>
-#if ("@archetype@" == "kvorum-archetype-client-transport")
+#if ("@archetype@" == "kvorum-archetype-client-transport" || "@archetype@" == "kvorum-archetype-interceptor")
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-api</artifactId>

@@ -308,12 +308,14 @@ public final class Kvorum implements AutoCloseable {
         private PluginRegistry registry(Optional<Path> folder) {
             List<KvorumPlugin> all = new ArrayList<>(PluginLoader.load(Kvorum.class.getClassLoader(), folder));
             all.addAll(plugins);
-            if (all.isEmpty()) {
+            PluginRegistry registry = PluginRegistry.of(all);
+            // The audit log and tracing come with the server, so interceptors do not count.
+            if (registry.parts().size() == registry.parts(Port.INTERCEPTOR).size()) {
                 throw new ComponentException("the class path has the server but no plug-ins: add the dependency"
                         + " io.kvorum:kvorum-embedded, which includes all of them, or only those you need,"
                         + " such as io.kvorum:kvorum-memory");
             }
-            return PluginRegistry.of(all);
+            return registry;
         }
 
         private static Path makeTemporaryDirectory() {

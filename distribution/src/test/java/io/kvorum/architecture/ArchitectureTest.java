@@ -27,6 +27,9 @@ import java.util.concurrent.Executor;
 @AnalyzeClasses(packages = "io.kvorum", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
     private static final String[] PLUGINS = {
+        "io.kvorum.audit..",
+        "io.kvorum.tracing..",
+        "io.kvorum.ratelimit..",
         "io.kvorum.memory..",
         "io.kvorum.raft..",
         "io.kvorum.wal..",
@@ -55,11 +58,11 @@ final class ArchitectureTest {
 
     /** Authors of other parts run the contract kit without the api and its libraries. */
     @ArchTest
-    static final ArchRule theContractKitNamesTheApiForClientTransportsOnly = noClasses()
+    static final ArchRule theContractKitNamesTheApiForClientTransportsAndInterceptorsOnly = noClasses()
             .that()
             .resideInAPackage("io.kvorum.tck..")
             .and()
-            .resideOutsideOfPackage("io.kvorum.tck.client..")
+            .resideOutsideOfPackages("io.kvorum.tck.client..", "io.kvorum.tck.interceptor..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.kvorum.api..", "io.kvorum.spi.client..", "com.google.protobuf..");

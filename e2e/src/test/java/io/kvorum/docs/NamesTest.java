@@ -25,6 +25,7 @@ final class NamesTest {
             "docs/plugins/README.md",
             "docs/plugins/client-transport.md",
             "docs/plugins/consensus.md",
+            "docs/plugins/interceptor.md",
             "docs/plugins/peer-transport.md",
             "docs/plugins/storage.md",
             "docs/plugins/wal.md");

@@ -19,7 +19,8 @@ final class PartRulesTest {
     @Test
     void theKitQuotesEachRule() throws IOException {
         List<String> rules = new ArrayList<>();
-        for (String port : List.of("storage", "wal", "consensus", "peer-transport", "client-transport", "exporter")) {
+        for (String port : List.of(
+                "storage", "wal", "consensus", "peer-transport", "client-transport", "exporter", "interceptor")) {
             rules.addAll(
                     rows(ROW, Page.of("docs/plugins/" + port + ".md").text().replace("`", "")));
         }

@@ -88,6 +88,7 @@ final class PluginProjectIT {
         "consensus, CON-5",
         "peer-transport, PEER-4",
         "client-transport, CLI-8",
+        "interceptor, INT-1",
         "exporter, EXP-5"
     })
     void aNewProjectPassesTheKitButForTheDecisionThatIsLeftToItsAuthor(String point, String rule) {

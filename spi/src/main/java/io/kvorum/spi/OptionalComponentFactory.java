@@ -20,4 +20,9 @@ public interface OptionalComponentFactory<C, X> extends ComponentFactory<C, X> {
     default boolean enablesItself(Predicate<ConfigKey<?>> isSet) {
         return false;
     }
+
+    /** Orders the components that enable themselves: a higher priority comes first, and equal priorities are ordered by name. */
+    default int priority() {
+        return 0;
+    }
 }

@@ -8,11 +8,10 @@ import io.kvorum.engine.Engine;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.bootstrap.NameService;
 import io.kvorum.server.clients.ClientPort;
-import io.kvorum.server.clients.InterceptedServices;
-import io.kvorum.server.clients.ServiceInterceptor;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.interception.Interceptors;
 import io.kvorum.server.peers.PeerInquiry;
 import io.kvorum.server.peers.PeerPortHold;
 import io.kvorum.server.runtime.ClientMemory;
@@ -23,11 +22,8 @@ import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
-/** What a member has that serves clients, besides what every one has: all processors, ports, an audit log, and traces. */
+/** What a member has that serves clients, besides what every one has: all processors, ports and interceptors. */
 final class ServingModule extends AbstractModule {
     private final NameService names;
     private final Clock clock;
@@ -55,24 +51,15 @@ final class ServingModule extends AbstractModule {
 
     @Provides
     @Singleton
-    Audit audit(Configuration configuration, NodeRuntime runtime, OpenResources resources) {
-        return Audit.open(configuration, runtime, resources);
-    }
-
-    @Provides
-    @Singleton
-    Tracing tracing(Configuration configuration, OpenResources resources) {
-        return Tracing.open(configuration, resources);
+    Interceptors interceptors(Configuration configuration, NodeRuntime runtime, OpenResources resources) {
+        return Interceptors.open(configuration, runtime, resources);
     }
 
     /** The services for transports and embedding programs. Available once the engine has started. */
     @Provides
     @Singleton
-    Services services(Engine engine, Tracing tracing, Audit audit) {
-        List<ServiceInterceptor> interceptors = Stream.of(tracing.interceptor(), audit.interceptor(engine))
-                .flatMap(Optional::stream)
-                .toList();
-        return InterceptedServices.of(engine.services(), interceptors);
+    Services services(Engine engine, Interceptors interceptors) {
+        return interceptors.wrap(engine.services(), engine::userOf);
     }
 
     @Provides

@@ -10,6 +10,7 @@ import io.kvorum.server.config.Release;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.interception.Interceptors;
 import io.kvorum.server.member.Contexts;
 import io.kvorum.server.member.MemberMetrics;
 import io.kvorum.server.peers.PeerPortHold;
@@ -57,8 +58,7 @@ final class Startup {
         return List.of(
                 new Step("log the plug-ins", this::logPlugins),
                 // Steps that can reject a setting come before any peer is contacted or any data is written (C74).
-                new Step("open the audit log", () -> get(Audit.class)),
-                new Step("start tracing", () -> get(Tracing.class)),
+                new Step("create the interceptors", () -> get(Interceptors.class)),
                 new Step("bind the client ports", () -> get(ClientPort.class)),
                 new Step("reserve the peer ports", () -> get(PeerPortHold.class)),
                 new Step("determine the member's identity", () -> get(NodeIdentity.class)),

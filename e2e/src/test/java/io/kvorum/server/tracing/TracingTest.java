@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(90)
 final class TracingTest {
+    private static final int QUEUED_SPANS_MAX = 2048;
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String CALLER = "00f067aa0ba902b7";
     private static final String TRACEPARENT = "00-" + TRACE + "-" + CALLER + "-01";
@@ -149,7 +150,7 @@ final class TracingTest {
                     "distributed-tracing-address", "127.0.0.1:" + silent.getLocalPort(),
                     "distributed-tracing-sampling-rate", "1000000");
             try (GrpcClient client = new GrpcClient(server.clientEndpoint())) {
-                for (int sent = 0; sent <= SpanExport.WAITING_MAX; sent += 256) {
+                for (int sent = 0; sent <= QUEUED_SPANS_MAX; sent += 256) {
                     List<ListenableFuture<PutResponse>> answers = Stream.generate(
                                     () -> client.kvLater().put(put()))
                             .limit(256)

@@ -1,4 +1,9 @@
 package io.kvorum.spi.interceptor;
 
-/** What the server provides to an interceptor. */
-public interface InterceptorContext {}
+import io.kvorum.spi.runtime.NodeRuntime;
+
+/** What the server provides to an interceptor. Interceptors are created before the member opens its data or its ports. */
+public interface InterceptorContext {
+    /** The member's clock, metrics, lanes and timers. */
+    NodeRuntime runtime();
+}

@@ -223,11 +223,17 @@ final class ConfigurationReader {
         }
     }
 
+    /** A template may write an optional component's setting with its default, such as an empty {@code --rate-limits}. */
+    private static boolean leavesDisabled(SettingCatalog.PartKey owner, Given value) {
+        return owner.part().factory() instanceof OptionalComponentFactory
+                && !OptionalComponents.differsFromDefault(owner.key(), value);
+    }
+
     private void refuseSettingsOfOtherParts(List<Part> chosen) {
         for (Given value : given.values()) {
             List<SettingCatalog.PartKey> owners = catalog.partKeys(value.name());
             boolean used = catalog.table().find(value.name()).isPresent()
-                    || owners.stream().anyMatch(owner -> chosen.contains(owner.part()));
+                    || owners.stream().anyMatch(owner -> chosen.contains(owner.part()) || leavesDisabled(owner, value));
             if (!used && value.origin().source() != Origin.Source.BUILD) {
                 Part owner = owners.get(0).part();
                 boolean useless = !(owner.factory() instanceof OptionalComponentFactory)

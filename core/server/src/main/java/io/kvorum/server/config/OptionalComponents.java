@@ -1,5 +1,6 @@
 package io.kvorum.server.config;
 
+import io.kvorum.server.config.setting.LogSettings;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.config.source.Findings;
 import io.kvorum.server.config.source.Given;
@@ -19,9 +20,27 @@ import java.util.Optional;
 record OptionalComponents(PluginRegistry registry, Config values, Map<String, Given> given, Findings findings) {
     List<Part> select() {
         List<Part> selected = new ArrayList<>(select(Port.INTERCEPTOR, PartSettings.INTERCEPTORS));
+        requireInstalled(LogSettings.AUDIT_LOG, "audit");
+        requireInstalled(LogSettings.ENABLE_DISTRIBUTED_TRACING, "tracing");
         selected.addAll(select(Port.AUTHENTICATOR, PartSettings.AUTHENTICATORS));
         selected.addAll(select(Port.EXPORTER, PartSettings.EXPORTERS));
         return selected;
+    }
+
+    /** The server knows these settings, but an interceptor that a custom build may omit implements them. */
+    private void requireInstalled(ConfigKey<?> key, String interceptor) {
+        boolean requested = !key.defaultValue().equals(Optional.of(values.get(key)));
+        if (requested
+                && registry.parts(Port.INTERCEPTOR).stream()
+                        .noneMatch(part -> part.name().equals(interceptor))) {
+            findings.refuse("--" + key.name() + " needs the interceptor \"" + interceptor
+                    + "\", which this build does not include; add io.kvorum:kvorum-" + interceptor
+                    + " to the build, or remove the setting");
+        }
+    }
+
+    private static int priority(Part part) {
+        return part.call(((OptionalComponentFactory<?, ?>) part.factory())::priority);
     }
 
     private List<Part> select(Port port, ConfigKey<String> list) {
@@ -32,6 +51,7 @@ record OptionalComponents(PluginRegistry registry, Config values, Map<String, Gi
                 selected.add(part);
             }
         }
+        selected.sort((first, second) -> Integer.compare(priority(second), priority(first)));
         selected.addAll(named);
         return selected;
     }
@@ -57,13 +77,18 @@ record OptionalComponents(PluginRegistry registry, Config values, Map<String, Gi
     }
 
     private boolean enablesItself(Part part) {
-        return part.call(() -> ((OptionalComponentFactory<?, ?>) part.factory()).enablesItself(key -> isSet(part, key)));
+        return part.call(
+                () -> ((OptionalComponentFactory<?, ?>) part.factory()).enablesItself(key -> isSet(part, key)));
     }
 
     private boolean isSet(Part part, ConfigKey<?> key) {
         Given value = given.get(part.settingName(key));
+        return value != null && differsFromDefault(key, value);
+    }
+
+    static boolean differsFromDefault(ConfigKey<?> key, Given value) {
         try {
-            return value != null && !key.defaultValue().equals(Optional.of(key.parse(value.text())));
+            return !key.defaultValue().equals(Optional.of(key.parse(value.text())));
         } catch (IllegalArgumentException invalid) {
             return true; // The error is reported when the component's settings are read.
         }

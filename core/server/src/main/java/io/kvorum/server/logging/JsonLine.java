@@ -21,38 +21,6 @@ public final class JsonLine {
         return text(name, String.valueOf(value));
     }
 
-    /** Begins an object inside; {@link #close} ends it. */
-    public JsonLine open(String name) {
-        key(name).append('{');
-        return this;
-    }
-
-    /** Begins a list of objects; each of them is between {@link #openItem} and {@link #close}. */
-    public JsonLine openList(String name) {
-        key(name).append('[');
-        return this;
-    }
-
-    public JsonLine openItem() {
-        separate().append('{');
-        return this;
-    }
-
-    public JsonLine close() {
-        line.append('}');
-        return this;
-    }
-
-    public JsonLine closeList() {
-        line.append(']');
-        return this;
-    }
-
-    /** Characters so far. */
-    public int length() {
-        return line.length();
-    }
-
     /** The whole line with its end. */
     public String end() {
         return line.append("}\n").toString();
@@ -64,7 +32,7 @@ public final class JsonLine {
 
     private StringBuilder separate() {
         char last = line.charAt(line.length() - 1);
-        return last == '{' || last == '[' ? line : line.append(',');
+        return last == '{' ? line : line.append(',');
     }
 
     private static StringBuilder quote(StringBuilder line, String text) {

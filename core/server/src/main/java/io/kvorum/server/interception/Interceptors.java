@@ -1,0 +1,48 @@
+package io.kvorum.server.interception;
+
+import io.kvorum.api.RequestContext;
+import io.kvorum.api.rpc.Services;
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.server.plugin.Port;
+import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.spi.interceptor.Interceptor;
+import io.kvorum.spi.interceptor.InterceptorFactory;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** A member's interceptors, in the order in which they see a call. */
+public final class Interceptors {
+    private final List<InterceptorChain.Link> links;
+
+    Interceptors(List<InterceptorChain.Link> links) {
+        this.links = List.copyOf(links);
+    }
+
+    /**
+     * Creates the selected interceptors, and leaves it to {@code resources} to close them.
+     *
+     * @throws io.kvorum.spi.ComponentException if one of them cannot be created
+     */
+    public static Interceptors open(Configuration configuration, NodeRuntime runtime, OpenResources resources) {
+        List<InterceptorChain.Link> links = new ArrayList<>();
+        for (Part part : configuration.parts().of(Port.INTERCEPTOR)) {
+            InterceptorFactory factory = (InterceptorFactory) part.factory();
+            Interceptor interceptor = part.call(() -> factory.create(configuration.of(part), () -> runtime));
+            links.add(new InterceptorChain.Link(
+                    part.name(), resources.opened("interceptor " + part.name(), interceptor)));
+        }
+        return new Interceptors(links);
+    }
+
+    /**
+     * Puts the interceptors in front of the services. Without interceptors, returns {@code services} itself.
+     *
+     * @param users gives the caller's user name, or an empty string
+     */
+    public Services wrap(Services services, Function<RequestContext, String> users) {
+        return links.isEmpty() ? services : InterceptedServices.of(services, new InterceptorChain(links, users));
+    }
+}

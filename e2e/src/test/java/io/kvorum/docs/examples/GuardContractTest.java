@@ -1,0 +1,13 @@
+package io.kvorum.docs.examples;
+
+// region page
+import io.kvorum.spi.interceptor.InterceptorFactory;
+import io.kvorum.tck.interceptor.InterceptorContract;
+
+final class GuardContractTest extends InterceptorContract {
+    @Override
+    protected InterceptorFactory factory() {
+        return new GuardPlugin();
+    }
+}
+// endregion

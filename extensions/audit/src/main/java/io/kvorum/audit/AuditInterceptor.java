@@ -1,0 +1,113 @@
+package io.kvorum.audit;
+
+import com.google.protobuf.Message;
+import io.kvorum.api.answer.TxnAnswer;
+import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.v2.AuthAnswer;
+import io.kvorum.api.v2.AuthV2;
+import io.kvorum.api.v2.KeyAnswer;
+import io.kvorum.api.v2.KeyError;
+import io.kvorum.api.v2pb.AuthChangeRequest;
+import io.kvorum.api.v2pb.KeyWriteRequest;
+import io.kvorum.spi.interceptor.Call;
+import io.kvorum.spi.interceptor.Interceptor;
+import io.kvorum.spi.interceptor.Outcome;
+import io.kvorum.spi.runtime.Clock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Writes a line when a modifying call or a login ends, and when the v2 API denies a permission. Streams are not audited: they read,
+ * renew leases, or copy the data.
+ */
+record AuditInterceptor(AuditLog log, Clock clock) implements Interceptor {
+    @Override
+    public void intercept(Call call) {
+        if (call.kind() == Call.Kind.UNARY && !call.isReadOnly()) {
+            call.request(Message.class).ifPresent(request -> call.onEnd(beginLine(call, request)));
+        } else {
+            checkedChange(call)
+                    .ifPresent(change -> call.onEnd(outcome -> {
+                        if (isDenied(outcome)) {
+                            beginLine(call, change).accept(outcome);
+                        }
+                    }));
+        }
+        call.proceed();
+    }
+
+    /** The change that a permission check of the v2 API is about; empty for all other calls. */
+    private static Optional<Message> checkedChange(Call call) {
+        if (call.method().equals("v2.Auth/MayManage")) {
+            return Optional.of(AuthChangeRequest.getDefaultInstance());
+        }
+        return call.request(AuthV2.KeyUse.class)
+                .filter(AuthV2.KeyUse::write)
+                .map(use -> KeyWriteRequest.newBuilder()
+                        .setPath(use.key())
+                        .setRecursive(use.recursive())
+                        .build());
+    }
+
+    private static boolean isDenied(Outcome outcome) {
+        return !outcome.response(Boolean.class).orElse(true);
+    }
+
+    /** Returns the listener that finishes the line and adds it to the log. */
+    private Consumer<Outcome> beginLine(Call call, Message request) {
+        JsonLine line = new JsonLine()
+                .text("ts", Instant.ofEpochMilli(clock.wallMilliseconds()).toString())
+                .text("peer", call.context().peerAddress())
+                .text("call", loggedName(call.method(), request))
+                .open("request");
+        AuditedFields.write(line, request);
+        line.close();
+        // Before the call, which may invalidate the token; again after it, in case this member did not know the token
+        // yet.
+        String user = call.user();
+        return outcome -> {
+            line.text("user", user.isEmpty() ? call.user() : user);
+            writeResult(line, outcome);
+            log.add(line.end());
+        };
+    }
+
+    private static String loggedName(String method, Message request) {
+        if (request instanceof KeyWriteRequest) {
+            return "/v2/keys";
+        }
+        return request instanceof AuthChangeRequest ? "/v2/auth" : method.replace('/', '.');
+    }
+
+    private static void writeResult(JsonLine line, Outcome outcome) {
+        Object response = outcome.response(Object.class).orElse(null);
+        if (isDenied(outcome)
+                || (response instanceof KeyAnswer.Refusal refusal && refusal.error() == KeyError.UNAUTHORIZED)) {
+            line.text("result", StatusCode.PERMISSION_DENIED.name());
+        } else if (response instanceof KeyAnswer.Refusal refusal) {
+            // Its cause is omitted because it may contain a value.
+            line.text("result", refusal.error().name())
+                    .text("error", refusal.error().message());
+        } else if (response instanceof AuthAnswer.Refusal refusal) {
+            line.text("result", refusal.reason().name()).text("error", refusal.text());
+        } else {
+            line.text("result", outcome.status().name());
+            outcome.error().ifPresent(error -> line.text("error", error.text()));
+        }
+        if (response instanceof TxnAnswer txn) {
+            line.text("branch", txn.succeeded() ? "success" : "failure");
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            log.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.kvorum.ratelimit;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.api.v3electionpb.ResignRequest;
+import io.kvorum.api.v3lockpb.UnlockRequest;
+import io.kvorum.spi.interceptor.Call;
+import io.kvorum.spi.interceptor.Interceptor;
+import io.kvorum.spi.interceptor.KeyAccess;
+import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Refuses a request unless every limit that applies to it has tokens left. A refused request takes no tokens. */
+final class RateLimiter implements Interceptor {
+    private static final ByteString HEALTH_CHECK_KEY = ByteString.copyFrom(new byte[1]);
+
+    private final List<Quota> quotas = new ArrayList<>();
+    private final Clock clock;
+
+    private record Charge(Quota quota, int cost) {}
+
+    RateLimiter(List<Limit> limits, NodeRuntime runtime) {
+        for (Limit limit : limits) {
+            limit.rate().ifPresent(rate -> quotas.add(new Quota(limit, rate, limits, runtime.metrics())));
+        }
+        this.clock = runtime.clock();
+    }
+
+    @Override
+    public void intercept(Call call) {
+        if (admits(call)) {
+            call.proceed();
+        } else {
+            call.refuse(ErrorCode.TOO_MANY_REQUESTS.exception());
+        }
+    }
+
+    private boolean admits(Call call) {
+        List<KeyAccess> operations = limitedOperations(call);
+        if (operations.isEmpty()) {
+            return true;
+        }
+        String user = call.user();
+        List<Charge> charges = new ArrayList<>();
+        for (Quota quota : quotas) {
+            int cost = quota.cost(user, operations);
+            if (cost > 0) {
+                charges.add(new Charge(quota, cost));
+            }
+        }
+        return charges.isEmpty()
+                || takeAll(charges, user, call.context().userV2().isPresent());
+    }
+
+    private synchronized boolean takeAll(List<Charge> charges, String user, boolean v2) {
+        long now = clock.nanoseconds();
+        for (Charge charge : charges) {
+            if (!charge.quota().bucket(user, v2, now).admits(charge.cost(), now)) {
+                charge.quota().countRefusal();
+                return false;
+            }
+        }
+        charges.forEach(charge -> charge.quota().bucket(user, v2, now).take(charge.cost()));
+        return true;
+    }
+
+    private static List<KeyAccess> limitedOperations(Call call) {
+        Object request = call.request(Object.class).orElse(null);
+        // Refusing to release a lock would stall the clients that wait for it.
+        if (request instanceof UnlockRequest
+                || request instanceof ResignRequest
+                || (request instanceof RangeRequest range && isHealthCheck(range))) {
+            return List.of();
+        }
+        List<KeyAccess> keys = call.keys();
+        if (keys.isEmpty() && (request instanceof LeaseGrantRequest || request instanceof TxnRequest)) {
+            // The empty key matches only the rules without a prefix.
+            KeyAccess.Type type = call.isReadOnly() ? KeyAccess.Type.READ : KeyAccess.Type.WRITE;
+            return List.of(new KeyAccess(type, ByteString.EMPTY, ByteString.EMPTY));
+        }
+        return keys;
+    }
+
+    /** The read behind {@code /health}, {@code /livez} and {@code /readyz}. It returns no value, so a client gains nothing from it. */
+    private static boolean isHealthCheck(RangeRequest range) {
+        return range.getKeysOnly()
+                && range.getKey().equals(HEALTH_CHECK_KEY)
+                && range.getRangeEnd().isEmpty();
+    }
+}

@@ -38,6 +38,11 @@ final class ArchitectureTest {
         "io.kvorum.transport.http.."
     };
 
+    /** The other packages below {@code io.kvorum.server} belong to the module {@code core/server}. */
+    private static final String[] DISTRIBUTION = {
+        "io.kvorum.server", "io.kvorum.server.wiring..", "io.kvorum.server.preparation.."
+    };
+
     @ArchTest
     static final ArchRule theSpiImportsTheJdkOnly = classes()
             .that()
@@ -190,13 +195,40 @@ final class ArchitectureTest {
                     "io.netty..",
                     "io.grpc..");
 
+    /** Custom builds choose their plug-ins and extensions, and embedded servers do not get the command-line tools. */
     @ArchTest
-    static final ArchRule theServerNamesNoPart = noClasses()
+    static final ArchRule theServerNamesNoPluginOrTool = noClasses()
             .that()
             .resideInAPackage("io.kvorum.server..")
             .should()
+            .dependOnClassesThat(resideInAnyPackage("io.kvorum..")
+                    .and(not(resideInAnyPackage(
+                            "io.kvorum.api..",
+                            "io.kvorum.spi..",
+                            "io.kvorum.state..",
+                            "io.kvorum.engine..",
+                            "io.kvorum.server..",
+                            "io.kvorum.client..",
+                            "io.kvorum.formats",
+                            "io.kvorum.tls.."))));
+
+    @ArchTest
+    static final ArchRule theServersCoreKnowsNoWiring = noClasses()
+            .that()
+            .resideOutsideOfPackages(DISTRIBUTION)
+            .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(PLUGINS);
+            .resideInAnyPackage(DISTRIBUTION);
+
+    /** It names the exceptions, so that it also covers each new extension. */
+    @ArchTest
+    static final ArchRule extensionsKnowNeitherServerNorEngine = noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                    "io.kvorum.server..", "io.kvorum.engine..", "io.kvorum.utl..", "io.kvorum.simulation..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.kvorum.server..", "io.kvorum.engine..");
 
     /** The server opens data directories for them. */
     @ArchTest
@@ -209,15 +241,6 @@ final class ArchitectureTest {
             .orShould()
             .dependOnClassesThat()
             .resideInAnyPackage(PLUGINS);
-
-    /** Applications that embed the server do not get the command-line tools. */
-    @ArchTest
-    static final ArchRule theServerKnowsNoCommandLineTool = noClasses()
-            .that()
-            .resideInAPackage("io.kvorum.server..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.kvorum.utl..", "io.kvorum.ctl..");
 
     /** They are the commands of a program that starts in no time. */
     @ArchTest

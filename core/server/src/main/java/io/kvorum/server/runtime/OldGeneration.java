@@ -30,6 +30,9 @@ public final class OldGeneration {
     /** Longer than the warm-up, so that the collection frees its memory too. */
     private static final int IDLE_INTERVALS = 12;
 
+    /** Light load and a long warm-up count as idle, but enlarge the heap again. */
+    private static final int REPEAT_INTERVALS = 120;
+
     /** Above this size, shrinking the heap of an idle member is not worth the pause. */
     private static final long SHRINKABLE_BYTES_MAX = 64L << 20;
 
@@ -70,8 +73,8 @@ public final class OldGeneration {
     }
 
     /**
-     * Whether to collect now: a large heap when it has doubled, a small one when it has grown by half, and a very small one also once
-     * in each idle period. Called once per interval.
+     * Whether to collect now: a large heap when it has doubled, a small one when it has grown by half, and a very small one also every
+     * two minutes while the member is idle. Called once per interval.
      *
      * @param kept bytes in the old generation after its last collection; 0 before the first
      * @param used bytes in it now
@@ -84,6 +87,7 @@ public final class OldGeneration {
         previousBusyNanoseconds = busy;
 
         long growthMax = kept > LARGE_BYTES ? kept : Math.max(GROWTH_BYTES_MIN, kept / 2);
-        return used - kept > growthMax || (idleIntervals == IDLE_INTERVALS && kept <= SHRINKABLE_BYTES_MAX);
+        return used - kept > growthMax
+                || (idleIntervals % REPEAT_INTERVALS == IDLE_INTERVALS && kept <= SHRINKABLE_BYTES_MAX);
     }
 }

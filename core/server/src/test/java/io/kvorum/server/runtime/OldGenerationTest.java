@@ -35,10 +35,10 @@ final class OldGenerationTest {
     }
 
     @Test
-    void aSmallHeapIsCollectedOncePerIdlePeriod() {
-        assertThat(secondsOfCollections(idleOne, 20 * MEBIBYTE)).containsExactly(12);
+    void aSmallHeapIsCollectedEveryTwoMinutesWhileIdle() {
+        assertThat(secondsOfCollections(idleOne, 20 * MEBIBYTE)).containsExactly(12, 132, 252);
         busy.addAndGet(SECOND);
-        assertThat(secondsOfCollections(idleOne, 20 * MEBIBYTE)).containsExactly(13);
+        assertThat(secondsOfCollections(idleOne, 20 * MEBIBYTE)).containsExactly(13, 133, 253);
         assertThat(secondsOfCollections(busyOne, 20 * MEBIBYTE)).isEmpty();
     }
 

@@ -13,6 +13,10 @@
   <name>Kvorum benchmarks</name>
   <description>Measurements: JMH for apply and storage, and a load driver that speaks to any etcd endpoint.</description>
 
+  <properties>
+    <kvorum.module.name>io.kvorum.benchmarks</kvorum.module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -53,6 +53,7 @@ final class PageReader implements AutoCloseable {
             // What a clone has, and what the unpacked archive has.
             link("docs", ROOT.resolve("docs"));
             link("bin", home().resolve("bin"));
+            link("conf", home().resolve("conf"));
             link("lib", home().resolve("lib"));
             link("kvorum", home().resolve("bin/kvorum"));
         } catch (IOException failure) {

@@ -64,6 +64,7 @@ nav:
           - plugins/peer-transport.md
           - plugins/client-transport.md
           - plugins/interceptor.md
+          - plugins/authenticator.md
           - plugins/exporter.md
       - custom-server.md
       - spi-policy.md

@@ -20,11 +20,21 @@
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-api</artifactId>
+      <artifactId>kvorum-spi</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-spi</artifactId>
+      <groupId>io.jsonwebtoken</groupId>
+      <artifactId>jjwt-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jsonwebtoken</groupId>
+      <artifactId>jjwt-impl</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.jsonwebtoken</groupId>
+      <artifactId>jjwt-gson</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

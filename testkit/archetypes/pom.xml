@@ -29,6 +29,7 @@
     <module>client-transport</module>
     <module>exporter</module>
     <module>interceptor</module>
+    <module>authenticator</module>
   </modules>
 
   <build>

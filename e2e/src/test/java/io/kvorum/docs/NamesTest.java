@@ -23,6 +23,7 @@ final class NamesTest {
             "docs/benchmarks.md",
             "docs/simulation.md",
             "docs/plugins/README.md",
+            "docs/plugins/authenticator.md",
             "docs/plugins/client-transport.md",
             "docs/plugins/consensus.md",
             "docs/plugins/interceptor.md",

@@ -20,7 +20,14 @@ final class PartRulesTest {
     void theKitQuotesEachRule() throws IOException {
         List<String> rules = new ArrayList<>();
         for (String port : List.of(
-                "storage", "wal", "consensus", "peer-transport", "client-transport", "exporter", "interceptor")) {
+                "storage",
+                "wal",
+                "consensus",
+                "peer-transport",
+                "client-transport",
+                "exporter",
+                "interceptor",
+                "authenticator")) {
             rules.addAll(
                     rows(ROW, Page.of("docs/plugins/" + port + ".md").text().replace("`", "")));
         }

@@ -89,6 +89,7 @@ final class PluginProjectIT {
         "peer-transport, PEER-4",
         "client-transport, CLI-8",
         "interceptor, INT-1",
+        "authenticator, AUT-5",
         "exporter, EXP-5"
     })
     void aNewProjectPassesTheKitButForTheDecisionThatIsLeftToItsAuthor(String point, String rule) {

@@ -135,12 +135,12 @@ final class CallGate {
         }
     }
 
-    /** Goes on when this member has applied what the caller's token is of (R215); at once as a rule. */
+    /** Continues when this member has applied the login of the caller's token (R215), or the authenticators have verified it. */
     void awaitToken(RequestContext context, Reply<?> reply, Runnable next) {
         if (callers.areAsked() && callers.isAhead(context)) {
-            gate.enter(next, reply::fail);
+            gate.enter(() -> callers.authenticate(context, reply, next), reply::fail);
         } else {
-            next.run();
+            callers.authenticate(context, reply, next);
         }
     }
 

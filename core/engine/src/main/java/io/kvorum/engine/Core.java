@@ -93,7 +93,8 @@ final class Core {
                 state::publishedIndex,
                 leader::isKnown,
                 timeouts::of,
-                version -> state.cluster().view().agreesOn(version));
+                version -> state.cluster().view().agreesOn(version),
+                state.cluster()::isEnabled);
         this.space = new SpaceCheck(
                 config,
                 runtime,

@@ -3,11 +3,14 @@ package io.kvorum.engine;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.rpc.Need;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.apply.Applier;
+import io.kvorum.engine.auth.OutsideUsers;
 import io.kvorum.engine.backup.Backups;
 import io.kvorum.engine.cluster.ClusterMeters;
+import io.kvorum.engine.cluster.FeatureActivation;
 import io.kvorum.engine.cluster.OwnRemoval;
 import io.kvorum.engine.cluster.SelfPublication;
 import io.kvorum.engine.cluster.VersionDecision;
@@ -22,6 +25,7 @@ import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.engine.v2.ExpiryRounds;
 import io.kvorum.engine.v2.Waiters;
+import io.kvorum.spi.auth.Authenticator;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
@@ -33,12 +37,15 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.cluster.ClusterState;
+import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
 import io.kvorum.state.part.ReplicatedPart;
 import io.kvorum.state.snapshot.SpoolFiles;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -65,6 +72,8 @@ public final class Engine {
     private final Backups backups;
     private final MemberHashes hashes;
     private Optional<Exports> exports = Optional.empty();
+    private final PeerTransport peers;
+    private final List<FeatureActivation> features = new ArrayList<>();
     private CallGate calls;
     private Services services;
     private CompletionStage<Void> ready;
@@ -97,6 +106,7 @@ public final class Engine {
             List<ReplicatedPart> further,
             Optional<Checkpointing> checkpointing) {
         core = new Core(config, runtime, storage, peers, further, checkpointing.map(Checkpointing::files));
+        this.peers = peers;
         ReplicatedState state = core.state;
         ClusterState cluster = state.cluster();
         applier = new Applier(
@@ -179,6 +189,27 @@ public final class Engine {
         return added;
     }
 
+    /**
+     * Accepts outside users. At most once, before {@link #start}.
+     *
+     * @param authenticators by name, in the order in which they are tried; the caller closes them
+     */
+    public void useAuthenticators(Map<String, Authenticator> authenticators) {
+        if (!authenticators.isEmpty()) {
+            OutsideUsers users = new OutsideUsers(authenticators, core.runtime);
+            core.callers.add(users);
+            components.add(users);
+            activate(Feature.OUTSIDE_USERS);
+        }
+    }
+
+    private void activate(Feature feature) {
+        FeatureActivation activation = new FeatureActivation(
+                feature, core.self, core.runtime, core.applyLane, core.state.cluster(), peers, core.proposals);
+        features.add(activation);
+        components.add(activation);
+    }
+
     /** Starts consensus on this engine's machine. Once. */
     public void start(Consensus consensus) {
         ReadGate gate = core.readGate(
@@ -194,6 +225,9 @@ public final class Engine {
         ready = publication.published().thenCompose(done -> CaughtUp.await(core.runtime, core.applyLane, gate));
         if (core.config.upkeep().hashesAtStart()) {
             ready = ready.thenCompose(caughtUp -> corruption.beforeServing());
+        }
+        for (FeatureActivation feature : features) {
+            ready = ready.thenCompose(caughtUp -> feature.start());
         }
         ServiceWiring wiring = new ServiceWiring(
                 core,
@@ -233,6 +267,17 @@ public final class Engine {
      */
     public CompletionStage<Void> ready() {
         return ready;
+    }
+
+    /**
+     * Prepares {@link #userOf} for a call whose user may come from an authenticator. The services do not depend on this step. After
+     * {@link #start}; any thread.
+     *
+     * @param next runs on any thread, also if the call's credential is invalid
+     * @param failure runs instead if an authenticator fails
+     */
+    public void authenticate(RequestContext context, Runnable next, Consumer<KvorumException> failure) {
+        calls.awaitToken(context, Reply.of(unused -> {}, failure), next);
     }
 
     /** The name of the user who makes a call; empty while users are off, or if the call says none that is true. Any thread. */

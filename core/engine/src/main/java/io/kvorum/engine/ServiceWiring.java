@@ -144,6 +144,7 @@ record ServiceWiring(
                 core.config.authentication().tokens(),
                 core.state.users(),
                 core.tokens,
+                core.callers,
                 passwords,
                 core.proposals,
                 gate,

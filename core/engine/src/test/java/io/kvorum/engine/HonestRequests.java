@@ -1,6 +1,7 @@
 package io.kvorum.engine;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Int64Value;
 import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import io.kvorum.api.authpb.Permission;
@@ -71,6 +72,7 @@ final class HonestRequests {
         ALL.put(
                 Operations.MEMBER_ATTRIBUTES,
                 Member.newBuilder().setID(2).setName("n2").build());
+        ALL.put(Operations.FEATURE_ENABLE, Int64Value.of(1));
         ALL.put(Operations.CLUSTER_VERSION, StringValue.of("3.7.0"));
         ALL.put(
                 Operations.DOWNGRADE,

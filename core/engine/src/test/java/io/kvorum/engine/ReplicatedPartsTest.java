@@ -52,7 +52,8 @@ class ReplicatedPartsTest {
                         "V2KeyExpiry=61",
                         "V2AuthChange=62",
                         "DowngradeInfoSet=40",
-                        "LeaseCheckpoint=41");
+                        "LeaseCheckpoint=41",
+                        "FeatureEnable=42");
     }
 
     @Test

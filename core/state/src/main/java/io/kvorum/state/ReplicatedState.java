@@ -196,6 +196,7 @@ public final class ReplicatedState {
             return 0;
         }
         turn.askedAt(command.wallMilliseconds());
+        turn.calledBy(command.caller());
         // Else it was decided by a leader that was none any more when it entered the log (CON-10).
         if (command.decidedTerm() == 0 || command.decidedTerm() == entry.term()) {
             execute(handlers.of(command), command, entry, observer);

@@ -58,8 +58,14 @@ final class ServingModule extends AbstractModule {
     /** The services for transports and embedding programs. Available once the engine has started. */
     @Provides
     @Singleton
-    Services services(Engine engine, Interceptors interceptors) {
-        return interceptors.wrap(engine.services(), engine::userOf);
+    Services services(Engine engine, Authenticators authenticators, Interceptors interceptors) {
+        return authenticators.before(interceptors, engine).wrap(engine.services(), engine::userOf);
+    }
+
+    @Provides
+    @Singleton
+    Authenticators authenticators(Configuration configuration, NodeRuntime runtime, OpenResources resources) {
+        return Authenticators.open(configuration, runtime, resources);
     }
 
     @Provides

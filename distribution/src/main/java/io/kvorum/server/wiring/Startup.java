@@ -59,10 +59,15 @@ final class Startup {
                 new Step("log the plug-ins", this::logPlugins),
                 // Steps that can reject a setting come before any peer is contacted or any data is written (C74).
                 new Step("create the interceptors", () -> get(Interceptors.class)),
+                new Step("create the authenticators", () -> get(Authenticators.class)),
                 new Step("bind the client ports", () -> get(ClientPort.class)),
                 new Step("reserve the peer ports", () -> get(PeerPortHold.class)),
                 new Step("determine the member's identity", () -> get(NodeIdentity.class)),
                 new Step("load the state", () -> get(Engine.class)),
+                new Step(
+                        "add the authenticators",
+                        () -> get(Engine.class)
+                                .useAuthenticators(get(Authenticators.class).byName())),
                 new Step("register the metrics", this::registerMetrics),
                 new Step("start consensus", () -> ConsensusStartup.run(injector, () -> MemberExporters.open(injector))),
                 // Consensus has registered its channels by now, so no peer message is lost.

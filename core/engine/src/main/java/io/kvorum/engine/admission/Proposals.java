@@ -18,6 +18,7 @@ import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.access.Caller;
+import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class Proposals implements Component {
     private final BooleanSupplier leaderKnown;
     private final LongFunction<ErrorCode> timeoutReason;
     private final Predicate<String> agreedRelease;
+    private final Predicate<Feature> enabledFeature;
     private final Metrics.Counter failed;
     private final RequestTimes times;
 
@@ -71,6 +73,7 @@ public final class Proposals implements Component {
      * @param timeoutReason the error of a request that was handed over and not committed in time, by the monotonic time at
      *     which it came; any thread
      * @param agreedRelease whether all members know what came with a release; any thread
+     * @param enabledFeature whether the log may contain entries that need a feature; any thread
      */
     public Proposals(
             EngineConfig config,
@@ -78,13 +81,15 @@ public final class Proposals implements Component {
             LongSupplier appliedIndex,
             BooleanSupplier leaderKnown,
             LongFunction<ErrorCode> timeoutReason,
-            Predicate<String> agreedRelease) {
+            Predicate<String> agreedRelease,
+            Predicate<Feature> enabledFeature) {
         this.config = config;
         this.runtime = runtime;
         this.appliedIndex = appliedIndex;
         this.leaderKnown = leaderKnown;
         this.timeoutReason = timeoutReason;
         this.agreedRelease = agreedRelease;
+        this.enabledFeature = enabledFeature;
         this.table = new PendingTable(CAPACITY, runtime.random("request-id").nextInt());
         this.times = new RequestTimes(runtime);
         Metrics metrics = runtime.metrics();
@@ -117,6 +122,13 @@ public final class Proposals implements Component {
             reply.fail(KvorumException.withText(
                     StatusCode.FAILED_PRECONDITION,
                     operation + " requires all members to run release " + operation.since() + " or later",
+                    Retry.NEVER));
+            return;
+        }
+        if (caller.isOutside() && !enabledFeature.test(Feature.OUTSIDE_USERS)) {
+            reply.fail(KvorumException.withText(
+                    StatusCode.FAILED_PRECONDITION,
+                    "outside users cannot write or log in until every member supports them; start, upgrade or remove the members that this member's log names",
                     Retry.NEVER));
             return;
         }

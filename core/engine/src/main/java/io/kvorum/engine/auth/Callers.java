@@ -10,6 +10,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.config.Authentication;
 import io.kvorum.engine.config.SignedTokens;
 import io.kvorum.engine.config.TokenScheme;
+import io.kvorum.spi.auth.Credential;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.access.Caller;
@@ -35,6 +36,9 @@ public final class Callers {
             .executor(Runnable::run)
             .build();
 
+    /** Null without authenticators. */
+    private volatile OutsideUsers outside;
+
     /** @param appliedIndex how far this member has applied and published */
     public Callers(Authentication rules, AuthStore store, TokenTable tokens, LongSupplier appliedIndex, Clock clock) {
         this.rules = rules;
@@ -44,6 +48,69 @@ public final class Callers {
         this.clock = clock;
     }
 
+    /** Adds the users of authenticators. Once, before the first call. */
+    public void add(OutsideUsers users) {
+        outside = users;
+    }
+
+    /** Null without authenticators. */
+    OutsideUsers outsideUsers() {
+        return outside;
+    }
+
+    /**
+     * Passes the call's token or certificate to the authenticators if it is not a local user's, so that {@link #identify} knows the result.
+     *
+     * @param reply fails if an authenticator fails
+     * @param next runs otherwise, on this thread or the call's executor
+     */
+    public void authenticate(RequestContext context, Reply<?> reply, Runnable next) {
+        Credential credential = outside == null || !areAsked() ? null : outsideCredential(context);
+        if (credential == null) {
+            next.run();
+        } else {
+            outside.verify(context, credential, reply, next);
+        }
+    }
+
+    /** Null if the call has no credential, or a local one. */
+    private Credential outsideCredential(RequestContext context) {
+        if (context.token().isPresent()) {
+            String token = context.token().get();
+            boolean local = RememberedToken.isWellFormed(token)
+                    || (rules.tokens() instanceof TokenScheme.Signed scheme
+                            && signed.get(token, scheme.tokens()::read).isPresent());
+            return local ? null : new Credential.Token(token);
+        }
+        if (!usesCertificate(context) || context.userV2().isPresent()) {
+            return null;
+        }
+        boolean local = CommonName.of(context.certificateChain().get(0))
+                .filter(store.published().users()::containsKey)
+                .isPresent();
+        return local ? null : new Credential.Certificate(context.certificateChain());
+    }
+
+    private boolean usesCertificate(RequestContext context) {
+        return rules.byCertificate()
+                && !context.gateway()
+                && !context.certificateChain().isEmpty();
+    }
+
+    /** Null if the user has expired, or if a local user has its full name, which would make the audit log ambiguous. */
+    Caller callerOf(OutsideUser user, AuthView view) {
+        return user.expiresMilliseconds() <= clock.wallMilliseconds()
+                        || view.users().containsKey(user.name())
+                ? null
+                : new Caller(user.name(), view.revision(), user.roles());
+    }
+
+    private Caller outsideCaller(RequestContext context, AuthView view) {
+        Credential credential = outsideCredential(context);
+        OutsideUser user = credential == null ? null : outside.cached(credential);
+        return user == null ? null : callerOf(user, view);
+    }
+
     /** Whether callers must say who they are; otherwise each is {@link Caller#ANONYMOUS}, whatever it says (R213). */
     public boolean areAsked() {
         return store.published().isEnabled();
@@ -51,7 +118,7 @@ public final class Callers {
 
     /** Whether the call's token is of an entry that this member has yet to apply, so that it cannot be judged now (R215). */
     public boolean isAhead(RequestContext context) {
-        if (!(rules.tokens() instanceof TokenScheme.Remembered)
+        if ((outside == null && !(rules.tokens() instanceof TokenScheme.Remembered))
                 || context.token().isEmpty()) {
             return false;
         }
@@ -69,6 +136,10 @@ public final class Callers {
         if (!view.isEnabled()) {
             return Caller.ANONYMOUS;
         }
+        Caller outsider = outside == null ? null : outsideCaller(context, view);
+        if (outsider != null) {
+            return outsider;
+        }
         if (context.token().isPresent()) {
             Caller caller = ofToken(context.token().get(), view);
             if (caller == null) {
@@ -76,9 +147,7 @@ public final class Callers {
             }
             return caller;
         }
-        if (!rules.byCertificate()
-                || context.gateway()
-                || context.certificateChain().isEmpty()) {
+        if (!usesCertificate(context)) {
             return Caller.ANONYMOUS;
         }
         return CommonName.of(context.certificateChain().get(0))
@@ -96,10 +165,13 @@ public final class Callers {
     }
 
     private Caller ofToken(String text, AuthView view) {
+        RememberedToken token = RememberedToken.parse(text);
+        Caller login = token == null ? null : tokens.userOf(token.digest());
+        if (login != null && login.isOutside()) {
+            return callerOf(new OutsideUser(login.user(), login.outsideRoles(), RememberedToken.expiry(text)), view);
+        }
         if (rules.tokens() instanceof TokenScheme.Remembered) {
-            RememberedToken token = RememberedToken.parse(text);
-            String user = token == null ? null : tokens.userOf(token.digest());
-            return user == null ? null : new Caller(user, view.revision());
+            return login == null ? null : new Caller(login.user(), view.revision());
         }
         if (rules.tokens() instanceof TokenScheme.Signed scheme) {
             return signed.get(text, scheme.tokens()::read)

@@ -24,6 +24,7 @@ public final class Logins {
     private final TokenScheme scheme;
     private final AuthStore store;
     private final TokenTable tokens;
+    private final Callers callers;
     private final KnownPasswords passwords;
     private final Proposals proposals;
     private final ReadGate gate;
@@ -34,6 +35,7 @@ public final class Logins {
             TokenScheme scheme,
             AuthStore store,
             TokenTable tokens,
+            Callers callers,
             Passwords passwords,
             Proposals proposals,
             ReadGate gate,
@@ -41,6 +43,7 @@ public final class Logins {
         this.scheme = scheme;
         this.store = store;
         this.tokens = tokens;
+        this.callers = callers;
         this.passwords = new KnownPasswords(passwords, random);
         this.proposals = proposals;
         this.gate = gate;
@@ -79,6 +82,32 @@ public final class Logins {
             reply.fail(new KvorumException(ErrorCode.PASSWORD_FOR_NO_PASSWORD_USER));
             return;
         }
+        OutsideUsers outside = callers.outsideUsers();
+        if (user != null || outside == null || scheme instanceof TokenScheme.None) {
+            compareLocally(context, request, view, reply);
+            return;
+        }
+        outside.login(
+                context,
+                request.getName(),
+                request.getPassword(),
+                Reply.of(
+                        accepted -> {
+                            Caller caller = accepted.map(found -> callers.callerOf(found, view))
+                                    .orElse(null);
+                            if (caller != null) {
+                                remember(context, caller, accepted.get().expiresMilliseconds(), reply);
+                            } else {
+                                // Fails after the usual time, which hides whether the name is a local user's.
+                                compareLocally(context, request, view, reply);
+                            }
+                        },
+                        reply::fail));
+    }
+
+    private void compareLocally(
+            RequestContext context, AuthenticateRequest request, AuthView view, Reply<String> reply) {
+        User user = view.users().get(request.getName());
         passwords.matchesOnLane(
                 request.getPassword(),
                 user == null ? "" : user.getPassword().toStringUtf8(),
@@ -95,7 +124,7 @@ public final class Logins {
 
     private void issue(RequestContext context, Caller user, Reply<String> reply) {
         if (scheme instanceof TokenScheme.Remembered) {
-            remember(context, user, reply);
+            remember(context, user, 0, reply);
         } else if (scheme instanceof TokenScheme.Signed signed) {
             if (store.published().revision() != user.authRevision()) {
                 reply.fail(new KvorumException(ErrorCode.AUTH_OLD_REVISION));
@@ -109,12 +138,13 @@ public final class Logins {
         }
     }
 
-    private void remember(RequestContext context, Caller user, Reply<String> reply) {
+    /** @param outsideExpiry wall-clock time in milliseconds; 0 for a local user */
+    private void remember(RequestContext context, Caller user, long outsideExpiry, Reply<String> reply) {
         if (tokens.isFull()) {
             reply.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
             return;
         }
-        String secret = RememberedToken.secret(random);
+        String secret = RememberedToken.secret(random) + (user.isOutside() ? Long.toString(outsideExpiry) : "");
         Login login = Login.newBuilder()
                 .setUser(user.user())
                 .setTokenDigest(RememberedToken.digest(secret))

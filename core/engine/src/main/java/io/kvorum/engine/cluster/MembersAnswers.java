@@ -6,6 +6,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerReceiver;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.state.cluster.ClusterState;
+import io.kvorum.state.cluster.Feature;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,7 +26,7 @@ public final class MembersAnswers {
                         cluster.view().removed()))));
         peers.channel(MembersProtocol.VERSION_CHANNEL)
                 .receive(new Answering(() -> MembersProtocol.encode(new MembersProtocol.Versions(
-                        config.member().serverVersion(), cluster.view().version()))));
+                        config.member().serverVersion(), cluster.view().version(), Feature.supported()))));
     }
 
     /** One question, one answer; whatever else arrives is nobody's. */

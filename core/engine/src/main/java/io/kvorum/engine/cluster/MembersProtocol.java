@@ -24,6 +24,7 @@ import java.util.Optional;
  * <pre>
  * members: format version (1 byte) · MemberListResponse (length, message) · number of removed ids (varint) · each (8 bytes)
  * version: format version (1 byte) · version of the server (length, UTF-8) · version of the cluster (length, UTF-8)
+ * · mask of the supported features (varint; older releases omit and ignore it)
  * </pre>
  */
 public final class MembersProtocol {
@@ -61,8 +62,14 @@ public final class MembersProtocol {
      *
      * @param server version of its etcd API, such as {@code 3.7.1}
      * @param cluster what the members agreed upon, such as {@code 3.7.0}; empty before that
+     * @param features mask of the {@link io.kvorum.state.cluster.Feature features} that it supports
      */
-    public record Versions(String server, Optional<String> cluster) {}
+    public record Versions(String server, Optional<String> cluster, long features) {
+        /** Of a release without features. */
+        public Versions(String server, Optional<String> cluster) {
+            this(server, cluster, 0);
+        }
+    }
 
     /** The answer on {@link #MEMBERS_CHANNEL}. */
     public static Bytes encode(Members members) {
@@ -107,6 +114,7 @@ public final class MembersProtocol {
         return write(out -> {
             out.writeStringNoTag(versions.server());
             out.writeStringNoTag(versions.cluster().orElse(""));
+            out.writeUInt64NoTag(versions.features());
         });
     }
 
@@ -119,7 +127,9 @@ public final class MembersProtocol {
         return read(
                 answer,
                 in -> new Versions(
-                        in.readString(), Optional.of(in.readString()).filter(version -> !version.isEmpty())));
+                        in.readString(),
+                        Optional.of(in.readString()).filter(version -> !version.isEmpty()),
+                        in.isAtEnd() ? 0 : in.readUInt64()));
     }
 
     private static Bytes write(Writing writing) {

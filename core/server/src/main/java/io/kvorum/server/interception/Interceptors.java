@@ -37,6 +37,16 @@ public final class Interceptors {
         return new Interceptors(links);
     }
 
+    /** Adds a step that prepares calls for the interceptors. It is omitted if there are none. */
+    public Interceptors precededBy(String name, Interceptor step) {
+        if (links.isEmpty()) {
+            return this;
+        }
+        List<InterceptorChain.Link> all = new ArrayList<>(links);
+        all.add(0, new InterceptorChain.Link(name, step));
+        return new Interceptors(all);
+    }
+
     /**
      * Puts the interceptors in front of the services. Without interceptors, returns {@code services} itself.
      *

@@ -44,6 +44,9 @@ public final class AuthView {
             .executor(Runnable::run)
             .build();
 
+    /** For callers from authenticators. Created on first use, as most clusters have none. */
+    private volatile Cache<List<String>, UserRights> rightsOfRoles;
+
     /** Makes one of all that it has. */
     public AuthView(boolean enabled, long revision, Collection<User> users, Collection<Role> roles) {
         this(enabled, revision, new TreeMap<>(BY_BYTES), new TreeMap<>(BY_BYTES));
@@ -141,22 +144,32 @@ public final class AuthView {
         return !enabled || caller.isInternal() ? Rights.ALL : new Rights(this, caller);
     }
 
-    /** The keys of a user, or null if there is none of this name. */
-    UserRights rightsOf(String name) {
-        return rights.get(name, this::unite);
+    /** The keys of a caller, or null if it names a local user that does not exist. */
+    UserRights userRightsOf(Caller caller) {
+        if (!caller.isOutside()) {
+            return rights.get(caller.user(), this::unite);
+        }
+        if (rightsOfRoles == null) {
+            rightsOfRoles = Caffeine.newBuilder()
+                    .maximumSize(REMEMBERED_USERS_MAX)
+                    .executor(Runnable::run)
+                    .build();
+        }
+        return rightsOfRoles.get(caller.outsideRoles(), this::unite);
     }
 
     private UserRights unite(String name) {
         User user = users.get(name);
-        if (user == null) {
-            return null;
-        }
-        List<Permission> permissions = user.getRolesList().stream()
+        return user == null ? null : unite(user.getRolesList());
+    }
+
+    private UserRights unite(List<String> roleNames) {
+        List<Permission> permissions = roleNames.stream()
                 .filter(roles::containsKey)
                 .flatMap(role -> roles.get(role).getKeyPermissionList().stream())
                 .toList();
         return new UserRights(
-                user.getRolesList().contains(ROOT),
+                roleNames.contains(ROOT),
                 KeyRights.of(permissions, Permission.Type.READ),
                 KeyRights.of(permissions, Permission.Type.WRITE));
     }

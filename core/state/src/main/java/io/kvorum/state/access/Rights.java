@@ -35,7 +35,7 @@ public final class Rights {
             return;
         }
         requireIdentity();
-        UserRights rights = view.rightsOf(caller.user());
+        UserRights rights = view.userRightsOf(caller);
         if (rights == null) {
             throw new KvorumException(ErrorCode.USER_NOT_FOUND);
         }
@@ -46,17 +46,20 @@ public final class Rights {
 
     /** Whether the caller has the role of root. */
     public boolean isRoot() {
-        UserRights rights = this == ALL ? null : view.rightsOf(caller.user());
+        UserRights rights = this == ALL ? null : view.userRightsOf(caller);
         return this == ALL || rights != null && rights.root();
     }
 
     /** Whether the caller is this user. */
     public boolean isUser(String name) {
-        return caller.user().equals(name);
+        return !caller.isOutside() && caller.user().equals(name);
     }
 
     /** Whether the caller has this role. */
     public boolean hasRole(String name) {
+        if (caller.isOutside()) {
+            return caller.outsideRoles().contains(name);
+        }
         return view != null
                 && view.users().containsKey(caller.user())
                 && view.user(caller.user()).getRolesList().contains(name);
@@ -109,7 +112,7 @@ public final class Rights {
         if (caller.authRevision() < view.revision()) {
             throw new KvorumException(ErrorCode.AUTH_OLD_REVISION);
         }
-        UserRights rights = view.rightsOf(caller.user());
+        UserRights rights = view.userRightsOf(caller);
         if (rights == null) {
             throw new KvorumException(ErrorCode.PERMISSION_DENIED);
         }

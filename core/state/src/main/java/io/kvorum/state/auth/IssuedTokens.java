@@ -1,6 +1,7 @@
 package io.kvorum.state.auth;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.state.access.Caller;
 
 /**
  * Hears whom the log has given a token, and whose count no more. They are in no rows: after a restart those of the log's end are
@@ -10,7 +11,7 @@ public interface IssuedTokens {
     /** For a program that lets nobody in. */
     IssuedTokens NONE = new IssuedTokens() {
         @Override
-        public void add(ByteString tokenDigest, String user) {}
+        public void add(ByteString tokenDigest, Caller user) {}
 
         @Override
         public void forget(String user) {}
@@ -20,7 +21,7 @@ public interface IssuedTokens {
     };
 
     /** A user has got a token. */
-    void add(ByteString tokenDigest, String user);
+    void add(ByteString tokenDigest, Caller user);
 
     /** The tokens of a user count no more. */
     void forget(String user);

@@ -10,6 +10,7 @@ import io.kvorum.api.etcdserverpb.AuthEnableRequest;
 import io.kvorum.api.etcdserverpb.AuthEnableResponse;
 import io.kvorum.api.kvorumpb.Login;
 import io.kvorum.state.access.AuthView;
+import io.kvorum.state.access.Caller;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Turn;
@@ -75,7 +76,9 @@ final class SwitchOperations {
         if (login.getAuthRevision() != view.revision()) {
             throw new KvorumException(ErrorCode.AUTH_OLD_REVISION);
         }
-        tokens.add(login.getTokenDigest(), login.getUser());
+        tokens.add(
+                login.getTokenDigest(),
+                new Caller(login.getUser(), view.revision(), turn.caller().outsideRoles()));
         return turn.index();
     }
 }

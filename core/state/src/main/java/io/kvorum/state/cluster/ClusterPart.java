@@ -48,6 +48,11 @@ public final class ClusterPart implements ReplicatedPart {
                         })
                         .evenDuringCorruption()
                         .decidedByLeaders(),
+                Handler.answering(Operations.FEATURE_ENABLE, (mask, turn) -> {
+                            cluster.applyFeatures(mask.getValue(), turn.batch());
+                            return null;
+                        })
+                        .evenDuringCorruption(),
                 Handler.answering(Operations.DOWNGRADE, this::downgrade).evenDuringCorruption());
     }
 

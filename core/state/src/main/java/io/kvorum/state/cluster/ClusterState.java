@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * immutable {@link ClusterView}.
  *
  * <p>Rows: {@code m} + id → {@code Member}; {@code r} + id → nothing; {@code v} → version; {@code a} + id + kind → nothing;
- * {@code d} → version that a downgrade leads to.
+ * {@code d} → version that a downgrade leads to; {@code f} → mask of the enabled features (8 bytes).
  */
 public final class ClusterState {
     /** Where the rows are. */
@@ -39,6 +39,9 @@ public final class ClusterState {
     private static final Bytes VERSION_KEY = Bytes.wrap(new byte[] {VERSION});
     private static final Bytes DOWNGRADE_KEY = Bytes.wrap(new byte[] {DOWNGRADE});
 
+    private static final Bytes FEATURES_KEY = Bytes.wrap(new byte[] {EngineRows.FEATURES});
+
+    private volatile long features;
     private volatile ClusterView view = ClusterView.EMPTY;
     // The members of the view for consensus, which asks with every batch
     private volatile Membership membership = Membership.EMPTY;
@@ -55,6 +58,7 @@ public final class ClusterState {
         private final List<AlarmMember> alarms = new ArrayList<>();
         private Optional<String> version = Optional.empty();
         private Optional<String> downgradeTarget = Optional.empty();
+        private long storedFeatures;
 
         @Override
         public void add(Keyspace keyspace, Bytes rowKey, Bytes value) {
@@ -64,6 +68,8 @@ public final class ClusterState {
                 case REMOVED -> removed.add(new MemberId(key.getLong()));
                 case VERSION -> version = ReleaseVersion.parse(value.toUtf8()).map(ReleaseVersion::toString);
                 case DOWNGRADE -> downgradeTarget = Optional.of(value.toUtf8());
+                case EngineRows.FEATURES ->
+                    storedFeatures = value.toByteBuffer().getLong();
                 case ALARM -> alarms.add(alarm(key.getLong(), storedKind(key.get())));
                 default -> throw new StorageCorruptionException("unknown row " + rowKey + " in keyspace cluster", null);
             }
@@ -72,6 +78,7 @@ public final class ClusterState {
         @Override
         public void takeOver() {
             members.sort((one, other) -> Long.compareUnsigned(one.getID(), other.getID()));
+            features = storedFeatures;
             show(new ClusterView(members, removed, version, alarms, downgradeTarget));
         }
     }
@@ -133,6 +140,21 @@ public final class ClusterState {
             }
         }
         show(view.withMembers(after, view.removed()));
+    }
+
+    /** Whether the log may contain entries that need the feature. Any thread. */
+    public boolean isEnabled(Feature feature) {
+        return feature.isIn(features);
+    }
+
+    /** Enables features, including those that this release does not know. Apply lane. */
+    void applyFeatures(long mask, WriteBatch batch) {
+        long enabled = features | mask;
+        batch.put(
+                KEYSPACE,
+                FEATURES_KEY,
+                Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(enabled).array()));
+        features = enabled;
     }
 
     /** The members agree on a version (R286); what is none changes nothing. Apply lane. */

@@ -11,6 +11,8 @@ import io.kvorum.state.access.Caller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * One replicated request: an envelope, then the request in wire form.
@@ -19,6 +21,9 @@ import java.nio.charset.StandardCharsets;
  * format version (1 byte) · operation (1 byte) · request id (8 bytes) · origin (8 bytes) · wall time (8 bytes)
  * · decided term (varint) · auth revision (varint) · retry id (length, UTF-8) · user (length, UTF-8) · request (the rest)
  * </pre>
+ *
+ * <p>Format 2 is used only for a caller from an authenticator. After the user, it has the number of roles (varint) and each role
+ * (length, UTF-8).
  *
  * @param operation code of the {@link Operation}
  * @param requestId unique among all requests of one origin, over restarts too; the origin finds its waiting caller by it
@@ -40,6 +45,8 @@ public record Command(
         ByteString request) {
     /** Of the envelope. */
     public static final int FORMAT_VERSION = 1;
+
+    private static final int OUTSIDE_CALLER_FORMAT = 2;
 
     /** Longest retry id, in UTF-8. */
     public static final int RETRY_ID_BYTES_MAX = 64;
@@ -84,11 +91,12 @@ public record Command(
                 + CodedOutputStream.computeUInt64SizeNoTag(caller.authRevision())
                 + CodedOutputStream.computeStringSizeNoTag(retryId)
                 + CodedOutputStream.computeStringSizeNoTag(caller.user())
+                + (caller.isOutside() ? size(caller.outsideRoles()) : 0)
                 + request.getSerializedSize();
         byte[] encoded = new byte[size];
         CodedOutputStream out = CodedOutputStream.newInstance(encoded);
         try {
-            out.write((byte) FORMAT_VERSION);
+            out.write((byte) (caller.isOutside() ? OUTSIDE_CALLER_FORMAT : FORMAT_VERSION));
             out.write((byte) operation.code());
             out.writeFixed64NoTag(requestId);
             out.writeFixed64NoTag(origin);
@@ -97,12 +105,34 @@ public record Command(
             out.writeUInt64NoTag(caller.authRevision());
             out.writeStringNoTag(retryId);
             out.writeStringNoTag(caller.user());
+            if (caller.isOutside()) {
+                out.writeUInt32NoTag(caller.outsideRoles().size());
+                for (String role : caller.outsideRoles()) {
+                    out.writeStringNoTag(role);
+                }
+            }
             request.writeTo(out);
             out.checkNoSpaceLeft();
         } catch (IOException impossible) {
             throw new UncheckedIOException("the encoded command is larger than its computed size", impossible);
         }
         return Bytes.wrap(encoded);
+    }
+
+    private static int size(List<String> roles) {
+        int size = CodedOutputStream.computeUInt32SizeNoTag(roles.size());
+        for (String role : roles) {
+            size += CodedOutputStream.computeStringSizeNoTag(role);
+        }
+        return size;
+    }
+
+    private static List<String> readRoles(CodedInputStream in) throws IOException {
+        List<String> roles = new ArrayList<>();
+        for (int left = in.readUInt32(); left > 0; left--) {
+            roles.add(in.readString());
+        }
+        return List.copyOf(roles);
     }
 
     /** For a member that must not go on, as it would apply less than others. */
@@ -123,7 +153,7 @@ public record Command(
         try {
             int format = in.readRawByte();
             int code = in.readRawByte();
-            if (format != FORMAT_VERSION) {
+            if (format != FORMAT_VERSION && format != OUTSIDE_CALLER_FORMAT) {
                 throw unknown(format, code);
             }
             long requestId = in.readFixed64();
@@ -139,7 +169,9 @@ public record Command(
                     wallMilliseconds,
                     decidedTerm,
                     retryId,
-                    Caller.of(in.readString(), authRevision),
+                    format == FORMAT_VERSION
+                            ? Caller.of(in.readString(), authRevision)
+                            : new Caller(in.readString(), authRevision, readRoles(in)),
                     whole.substring(in.getTotalBytesRead()));
         } catch (IOException malformed) {
             return null;

@@ -1,5 +1,6 @@
 package io.kvorum.state.command;
 
+import com.google.protobuf.Int64Value;
 import com.google.protobuf.StringValue;
 import io.kvorum.api.answer.DeleteRangeAnswer;
 import io.kvorum.api.answer.PutAnswer;
@@ -109,6 +110,10 @@ public final class Operations {
     public static final Operation<LeaseCheckpointRequest, LeaseCheckpointResponse> LEASE_CHECKPOINT = new Operation<>(
                     41, "LeaseCheckpoint", LeaseCheckpointRequest.parser())
             .answeredBy(LeaseCheckpointResponse.parser());
+
+    /** The request is a mask of features. Proposed only after every member has reported that it supports them. */
+    public static final Operation<Int64Value, Void> FEATURE_ENABLE =
+            new Operation<>(42, "FeatureEnable", Int64Value.parser());
 
     public static final Operation<KeyWriteRequest, KeyAnswer> V2_KEY_WRITE =
             new Operation<>(60, "V2KeyWrite", KeyWriteRequest.parser());

@@ -1,6 +1,7 @@
 package io.kvorum.state.part;
 
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.access.Caller;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ public final class Turn {
     private List<RevisionChanges> changes = new ArrayList<>();
     private long index;
     private long wallMilliseconds;
+    private Caller caller = Caller.ANONYMOUS;
 
     /** The entry whose operation is executed. */
     public long index() {
@@ -30,6 +32,16 @@ public final class Turn {
     /** Tells when that operation was asked for. */
     public void askedAt(long time) {
         wallMilliseconds = time;
+    }
+
+    /** The caller of the operation that is executed. */
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Sets the caller of the next operation. */
+    public void calledBy(Caller next) {
+        caller = next;
     }
 
     /** Takes rows; all that it gets until the end of the turn is stored together. */

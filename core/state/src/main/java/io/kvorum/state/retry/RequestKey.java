@@ -28,6 +28,8 @@ record RequestKey(long high, long low) {
             digest.update((byte) operation.code());
             if (byContent) {
                 command.request().asReadOnlyByteBufferList().forEach(digest::update);
+            } else if (command.caller().isOutside()) {
+                digest.update((byte) 1); // Differs from a local user of the same name.
             }
             return read(ByteBuffer.wrap(digest.digest()));
         } catch (NoSuchAlgorithmException impossible) {

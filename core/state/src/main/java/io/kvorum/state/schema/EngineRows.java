@@ -51,6 +51,7 @@ public final class EngineRows {
     public static final byte CLUSTER_VERSION = 'v';
     public static final byte ALARM = 'a';
     public static final byte DOWNGRADE = 'd';
+    public static final byte FEATURES = 'f';
     public static final byte USER = 'u';
     public static final byte ROLE = 'r';
     public static final byte USER_SWITCH = 's';
@@ -82,7 +83,8 @@ public final class EngineRows {
             kind(17, "v2 role", V2_USERS, V2_ROLE, 2),
             kind(18, "switch of v2 users", V2_USERS, V2_USER_SWITCH, 2),
             kind(19, "downgrade", CLUSTER, DOWNGRADE, 2),
-            new RowKind(20, "remembered request", REQUESTS, Bytes.EMPTY, 2, ""));
+            new RowKind(20, "remembered request", REQUESTS, Bytes.EMPTY, 2, ""),
+            kind(21, "enabled features", CLUSTER, FEATURES, 3));
 
     /** The newest kind of data that this release writes, and the newest that it reads. */
     public static final int DATA_VERSION =

@@ -9,6 +9,8 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.state.access.Caller;
+import java.util.HexFormat;
+import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.AlphaChars;
@@ -58,13 +60,25 @@ class CommandTest {
     }
 
     @Test
+    void anOutsideCallerUsesFormat2AndKeepsItsRoles() {
+        Caller caller = new Caller("t:a", 5, List.of("r", "w"));
+        Bytes encoded = Command.encode(caller, Operations.PUT, 1, 2, 3, 4, PutRequest.getDefaultInstance());
+
+        assertThat(HexFormat.of().formatHex(encoded.toByteArray()))
+                .isEqualTo("0201" + "0100000000000000" + "0200000000000000" + "0300000000000000" + "040500" + "03743a61"
+                        + "0201720177");
+        assertThat(Command.decode(encoded).caller()).isEqualTo(caller);
+        assertThat(Command.decode(encoded.slice(0, encoded.length() - 1))).isNull();
+    }
+
+    @Test
     void aFormOfANewerReleaseIsRefusedByName() {
         byte[] newer = Command.encode(Caller.ANONYMOUS, Operations.PUT, 1, 2, 3, 4, PUT)
                 .toByteArray();
-        newer[0] = 2;
+        newer[0] = 3;
 
         assertThatThrownBy(() -> Command.decode(Bytes.wrap(newer)))
                 .isInstanceOf(NewerDataException.class)
-                .hasMessageContaining("format 2");
+                .hasMessageContaining("format 3");
     }
 }

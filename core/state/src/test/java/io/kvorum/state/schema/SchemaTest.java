@@ -48,7 +48,8 @@ class SchemaTest {
                         "17 v2 role: v2auth r since 2",
                         "18 switch of v2 users: v2auth s since 2",
                         "19 downgrade: cluster d since 2",
-                        "20 remembered request: retry  since 2");
+                        "20 remembered request: retry  since 2",
+                        "21 enabled features: cluster f since 3");
     }
 
     /** A kind that is added to a data version which others have run with is one that they would overlook. */
@@ -56,8 +57,8 @@ class SchemaTest {
     void noKindIsAddedToADataVersionThatRanSomewhere() {
         Map<Integer, Long> kinds = EngineRows.ALL.stream()
                 .collect(Collectors.groupingBy(RowKind::dataVersion, TreeMap::new, Collectors.counting()));
-        assertThat(kinds).isEqualTo(Map.of(1, 9L, 2, 11L));
-        assertThat(EngineRows.DATA_VERSION).isEqualTo(2);
+        assertThat(kinds).isEqualTo(Map.of(1, 9L, 2, 11L, 3, 1L));
+        assertThat(EngineRows.DATA_VERSION).isEqualTo(3);
     }
 
     @Test

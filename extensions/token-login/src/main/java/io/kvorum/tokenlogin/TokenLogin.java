@@ -1,0 +1,123 @@
+package io.kvorum.tokenlogin;
+
+import static io.kvorum.tokenlogin.TokenLoginFactory.AUDIENCE;
+import static io.kvorum.tokenlogin.TokenLoginFactory.CA_FILE;
+import static io.kvorum.tokenlogin.TokenLoginFactory.ISSUER;
+import static io.kvorum.tokenlogin.TokenLoginFactory.JWKS;
+import static io.kvorum.tokenlogin.TokenLoginFactory.REFRESH_INTERVAL;
+import static io.kvorum.tokenlogin.TokenLoginFactory.ROLES;
+import static io.kvorum.tokenlogin.TokenLoginFactory.ROLE_CLAIMS;
+import static io.kvorum.tokenlogin.TokenLoginFactory.USER_CLAIM;
+
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.auth.Authenticator;
+import io.kvorum.spi.auth.Credential;
+import io.kvorum.spi.auth.Identity;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts a token from the issuer, presented as a bearer token or as a password. */
+final class TokenLogin implements Authenticator {
+    private static final Logger LOG = LoggerFactory.getLogger(TokenLogin.class);
+
+    /** How a JSON object begins in Base64. Other passwords and tokens are not meant for this authenticator. */
+    private static final String JWT_PREFIX = "ey";
+
+    private static final long LOG_INTERVAL_NANOS = 60_000_000_000L;
+
+    private final NodeRuntime runtime;
+    private final IssuerKeys keys;
+    private final TokenVerifier verifier;
+    private final Map<Rejection, Metrics.Counter> rejected = new ConcurrentHashMap<>();
+    private final Map<Rejection, Long> loggedAt = new ConcurrentHashMap<>();
+
+    private TokenLogin(NodeRuntime runtime, IssuerKeys keys, TokenVerifier verifier) {
+        this.runtime = runtime;
+        this.keys = keys;
+        this.verifier = verifier;
+    }
+
+    /** @throws ComponentException if a setting is missing or invalid */
+    static TokenLogin create(Config config, NodeRuntime runtime) {
+        List<String> missing = Stream.of(ISSUER, AUDIENCE, JWKS, USER_CLAIM, ROLE_CLAIMS, ROLES)
+                .filter(key -> config.get(key).isBlank())
+                .map(key -> "--" + key.name())
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new ComponentException("token login is not fully configured; set " + String.join(", ", missing));
+        }
+        ClaimMapping mapping = new ClaimMapping(config.get(USER_CLAIM), config.get(ROLE_CLAIMS), config.get(ROLES));
+        IssuerKeys keys = new IssuerKeys(
+                JwksSource.of(config.get(JWKS), config.get(CA_FILE)), config.get(REFRESH_INTERVAL), runtime);
+        TokenVerifier verifier =
+                new TokenVerifier(config.get(ISSUER), config.get(AUDIENCE), keys, mapping, runtime.clock());
+        keys.start();
+        return new TokenLogin(runtime, keys, verifier);
+    }
+
+    @Override
+    public CompletionStage<Optional<Identity>> authenticate(Credential credential) {
+        String token = tokenOf(credential);
+        if (!token.startsWith(JWT_PREFIX)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        try {
+            return CompletableFuture.completedFuture(Optional.of(verifier.verify(token)));
+        } catch (RejectedToken failure) {
+            // The issuer may have rotated its keys. Some issuers reuse the key ID.
+            return failure.reason() == Rejection.UNKNOWN_KEY || failure.reason() == Rejection.SIGNATURE
+                    ? keys.reload().handle((done, outage) -> verifyAgain(token, outage != null))
+                    : CompletableFuture.completedFuture(reject(failure.reason()));
+        }
+    }
+
+    private static String tokenOf(Credential credential) {
+        if (credential instanceof Credential.Token token) {
+            return token.value();
+        }
+        return credential instanceof Credential.Password login ? login.password() : "";
+    }
+
+    private Optional<Identity> verifyAgain(String token, boolean reloadFailed) {
+        try {
+            return Optional.of(verifier.verify(token));
+        } catch (RejectedToken failure) {
+            if (reloadFailed && failure.reason() == Rejection.UNKNOWN_KEY) {
+                throw new ComponentException(
+                        "a token's signing key is unknown, and --token-login-jwks cannot be loaded");
+            }
+            return reject(failure.reason());
+        }
+    }
+
+    private Optional<Identity> reject(Rejection reason) {
+        rejected.computeIfAbsent(reason, this::counter).increment();
+        long now = runtime.clock().nanoseconds();
+        Long last = loggedAt.get(reason);
+        if (last == null || now - last >= LOG_INTERVAL_NANOS) {
+            loggedAt.put(reason, now);
+            LOG.info("rejected a token: {}", reason.explanation());
+        }
+        return Optional.empty();
+    }
+
+    private Metrics.Counter counter(Rejection reason) {
+        return runtime.metrics()
+                .counter("kvorum_token_login_rejected_total", "Rejected tokens.", "reason", reason.label());
+    }
+
+    @Override
+    public void close() {
+        keys.close();
+    }
+}

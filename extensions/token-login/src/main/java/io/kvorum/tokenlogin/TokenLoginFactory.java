@@ -1,0 +1,56 @@
+package io.kvorum.tokenlogin;
+
+import io.kvorum.spi.auth.Authenticator;
+import io.kvorum.spi.auth.AuthenticatorContext;
+import io.kvorum.spi.auth.AuthenticatorFactory;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The settings of {@code token-login}. Setting any of them enables it. */
+final class TokenLoginFactory implements AuthenticatorFactory {
+    static final ConfigKey<String> ISSUER = text("issuer", "", "Required value of a token's iss claim.");
+    static final ConfigKey<String> AUDIENCE = text("audience", "", "Value that a token's aud claim must contain.");
+    static final ConfigKey<String> JWKS = text("jwks", "", "File or https URL with the issuer's public keys (JWKS).");
+    static final ConfigKey<String> CA_FILE =
+            text("ca-file", "", "CA bundle for the JWKS URL. If empty, the JVM's trust store is used.");
+    static final ConfigKey<String> USER_CLAIM = text("user-claim", "sub", "Claim that contains the user name.");
+    static final ConfigKey<String> ROLE_CLAIMS = text(
+            "role-claims",
+            "groups",
+            "Claims whose values are mapped to roles, separated by commas. A dot selects a nested claim.");
+    static final ConfigKey<String> ROLES = text(
+            "roles",
+            "",
+            "Maps claim values to roles, as value=role pairs separated by commas. Other values are ignored.");
+    static final ConfigKey<Duration> REFRESH_INTERVAL = ConfigKey.duration(
+                    "token-login-refresh-interval", Duration.ofMinutes(5), "Time between reloads of the JWKS.")
+            .withCheck(interval -> interval.compareTo(Duration.ofSeconds(1)) >= 0, "must be at least 1s")
+            .withPlainName();
+
+    private static ConfigKey<String> text(String name, String defaultValue, String doc) {
+        return ConfigKey.text("token-login-" + name, defaultValue, doc).withPlainName();
+    }
+
+    @Override
+    public String name() {
+        return "token-login";
+    }
+
+    @Override
+    public List<ConfigKey<?>> configKeys() {
+        return List.of(ISSUER, AUDIENCE, JWKS, CA_FILE, USER_CLAIM, ROLE_CLAIMS, ROLES, REFRESH_INTERVAL);
+    }
+
+    @Override
+    public boolean enablesItself(Predicate<ConfigKey<?>> isSet) {
+        return configKeys().stream().anyMatch(isSet);
+    }
+
+    @Override
+    public Authenticator create(Config config, AuthenticatorContext context) {
+        return TokenLogin.create(config, context.runtime());
+    }
+}

@@ -1,7 +1,6 @@
 package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.e2e.Http;
 import io.kvorum.server.process.PackagedServer;
@@ -51,7 +50,7 @@ final class ClusterTourIT {
 
     @Test
     void s6_s10_s60_s63_s64_theTourOfAClusterShowsWhatTheCommandsPrint() throws Exception {
-        assumeTrue(Files.isDirectory(PackagedServer.HOME.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
         String page = Page.of("docs/tour.md").text();
         assertThat(page).contains(SECTION);
         Matcher part = PART.matcher(page.substring(page.indexOf(SECTION)));

@@ -1,7 +1,6 @@
 package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.docs.examples.WholeFilePlugin;
 import io.kvorum.e2e.PluginJar;
@@ -38,7 +37,7 @@ final class DroppedPluginIT {
     /** The packaged server, unpacked for this test alone. */
     @BeforeEach
     void unpack() throws IOException {
-        assumeTrue(Files.isDirectory(PACKAGED.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
         home = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "unpacked-");
         Files.createDirectories(home.resolve("plugins"));
         PackagedServer.copyLauncherTo(home);

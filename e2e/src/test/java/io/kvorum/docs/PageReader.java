@@ -1,6 +1,7 @@
 package io.kvorum.docs;
 
 import io.kvorum.e2e.Programs;
+import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * Follows one page from its beginning, in a directory of its own. A server that the page starts answers from then on, until it
@@ -66,9 +66,8 @@ final class PageReader implements AutoCloseable {
     }
 
     private static Path home() {
-        Path home = ROOT.resolve("distribution/target/kvorum-0.1.0-SNAPSHOT");
-        Assumptions.assumeTrue(Files.isDirectory(home.resolve("lib")), "the server is not packaged");
-        return home;
+        PackagedServer.require();
+        return PackagedServer.HOME;
     }
 
     boolean reads(String other) {

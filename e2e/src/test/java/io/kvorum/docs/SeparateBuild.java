@@ -3,6 +3,7 @@ package io.kvorum.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kvorum.server.process.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * of ours. Libraries come from the repository of the outer build, never from the network.
  */
 final class SeparateBuild {
-    private static final String VERSION = "0.1.0-SNAPSHOT";
+    private static final String VERSION = PackagedServer.VERSION;
     private static final long LIMIT_MINUTES = 15;
     private static final Path MODULES = Path.of("..");
 
@@ -37,7 +38,7 @@ final class SeparateBuild {
         }
         install(MODULES.resolve("testkit/archetypes/pom.xml"), "kvorum-archetypes", "pom");
         installModules(MODULES.resolve("testkit/archetypes"), "kvorum-archetype-");
-        assumeTrue(has("kvorum-distribution"), "the server is not packaged");
+        PackagedServer.require();
         installAggregates();
     }
 

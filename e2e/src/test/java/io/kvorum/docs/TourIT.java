@@ -1,7 +1,6 @@
 package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.kvorum.docs.examples.Embedding;
@@ -10,7 +9,6 @@ import io.kvorum.server.process.ServerProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +31,7 @@ final class TourIT {
     /** One member for all blocks, in the order of the page: what a block shows follows from those before it. */
     @TestFactory
     Stream<DynamicTest> theTourShowsWhatTheCommandsPrint() {
-        assumeTrue(Files.isDirectory(PackagedServer.HOME.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
         server = ServerProcess.in(directory).start();
         return TOUR.blocks("console").stream()
                 .filter(block -> block.section().equals("One member"))

@@ -1,7 +1,6 @@
 package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.e2e.GrpcClient;
 import io.kvorum.server.process.PackagedServer;
@@ -30,7 +29,7 @@ final class LocalClusterIT {
 
     @Test
     void threeMembersStartAndStopTogether() throws Exception {
-        assumeTrue(Files.isExecutable(SCRIPT), "the server is not packaged");
+        PackagedServer.require();
         List<String> ports = IntStream.range(0, 3)
                 .mapToObj(i -> Integer.toString(ServerProcess.freePort()))
                 .toList();

@@ -1,19 +1,17 @@
 package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.client.EtcdClient;
 import io.kvorum.server.process.PackagedServer;
 import io.kvorum.testing.TestMember;
-import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 /** Clusters of module {@code testing} whose members run the program of an unpacked archive. */
 final class PackedProgramIT {
     @Test
     void itsProcessesCanBeToldApartAndStartedAgain() {
-        assumeTrue(Files.isDirectory(PackagedServer.HOME.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
         try (io.kvorum.testing.TestCluster cluster = io.kvorum.testing.TestCluster.of(3)
                         .program(PackagedServer.HOME.resolve("bin/kvorum"))
                         .start();

@@ -1,6 +1,5 @@
 package io.kvorum.e2e.ctl;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.transcript.Step;
@@ -31,7 +30,7 @@ final class TypedScenariosIT {
     @CsvSource({"scenarios,kvorumctl", "scenarios,etcdctl", "scripts,etcdctl"})
     void eachEndsAsWithEtcd(String transcript, String name) throws Exception {
         Path program = PackagedServer.HOME.resolve("bin/kvorumctl");
-        assumeTrue(Files.isDirectory(PackagedServer.HOME.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve(name), program);
         List<Step> steps = TranscriptReader.read(transcript).stream()

@@ -1,6 +1,5 @@
 package io.kvorum.server.process;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
@@ -37,7 +36,7 @@ final class HeapIT {
 
     @Test
     void whatWritesLeaveInTheOldGenerationIsCollectedLongBeforeTheHeapIsFull() throws Exception {
-        assumeTrue(Files.isDirectory(PACKAGED.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
         Path collections = directory.resolve("collections.log");
         try (ServerProcess server = ServerProcess.packagedIn(PACKAGED, directory)
                         .variable("JAVA_HOME", System.getProperty("java.home"))

@@ -1,7 +1,6 @@
 package io.kvorum.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.e2e.GrpcClient;
@@ -37,7 +36,7 @@ final class LauncherIT {
 
     @BeforeEach
     void requirePackage() {
-        assumeTrue(Files.isDirectory(PACKAGED.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
     }
 
     /** As in containers, units and cron. A script gives them: this test's own JVM may know no such letters. */

@@ -24,8 +24,11 @@ public final class PackagedServer {
             "KVORUM_WARM_UP",
             "0s");
 
+    /** The version of this build, from the root POM. */
+    public static final String VERSION = version();
+
     /** What the build of module {@code distribution} has packed. */
-    public static final Path HOME = Path.of("..", "distribution", "target", "kvorum-0.1.0-SNAPSHOT")
+    public static final Path HOME = Path.of("..", "distribution", "target", "kvorum-" + VERSION)
             .toAbsolutePath()
             .normalize();
 
@@ -34,6 +37,21 @@ public final class PackagedServer {
     private static boolean prepared;
 
     private PackagedServer() {}
+
+    private static String version() {
+        try {
+            return Files.readString(Path.of("../pom.xml")).split("</?version>", 3)[1];
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Fails the test if the server has not been packaged. */
+    public static void require() {
+        if (!Files.isDirectory(HOME.resolve("lib"))) {
+            throw new AssertionError(HOME + " is missing; build it with: mvn -DskipTests -pl distribution -am package");
+        }
+    }
 
     /** Copies {@code bin/kvorum} and its JVM options to another installation, whose {@code lib} the caller provides. */
     public static void copyLauncherTo(Path home) throws IOException {

@@ -1,7 +1,6 @@
 package io.kvorum.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.e2e.PluginJar;
 import io.kvorum.server.Kvorum;
@@ -41,7 +40,7 @@ final class ServerProcessIT {
     /** A unit of another type: systemd takes the signal for a good end, and 143 for a failure. Perl tells the two apart, as Java does not. */
     @Test
     void c83_aServiceThatSystemdDoesNotWaitForEndsByTheSignalItself() throws Exception {
-        assumeTrue(Files.isDirectory(PACKAGED.resolve("lib")), "the server is not packaged");
+        PackagedServer.require();
         Path supervisor = Files.createDirectory(directory.resolve("bin")).resolve("kvorum");
         Files.writeString(supervisor, """
             #!/usr/bin/env perl

@@ -8,8 +8,9 @@ import io.kvorum.spi.config.ConfigKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The settings of {@code token-login}. Setting any of them enables it. */
+/** The settings of {@code token-login}. Setting any of the required ones enables it. */
 final class TokenLoginFactory implements AuthenticatorFactory {
     static final ConfigKey<String> ISSUER = text("issuer", "", "Required value of a token's iss claim.");
     static final ConfigKey<String> AUDIENCE = text("audience", "", "Value that a token's aud claim must contain.");
@@ -46,7 +47,7 @@ final class TokenLoginFactory implements AuthenticatorFactory {
 
     @Override
     public boolean enablesItself(Predicate<ConfigKey<?>> isSet) {
-        return configKeys().stream().anyMatch(isSet);
+        return Stream.of(ISSUER, AUDIENCE, JWKS, ROLES).anyMatch(isSet);
     }
 
     @Override

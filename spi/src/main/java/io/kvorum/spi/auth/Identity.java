@@ -31,6 +31,14 @@ public record Identity(String user, Set<String> roles, boolean root, Instant exp
         roles.forEach(Identity::requireName);
     }
 
+    /** {@link #expires} as a reading of the member's wall clock, limited to the range from 0 to {@link Long#MAX_VALUE}. */
+    public long expiresMilliseconds() {
+        if (expires.isBefore(Instant.EPOCH)) {
+            return 0;
+        }
+        return expires.isAfter(Instant.ofEpochMilli(Long.MAX_VALUE)) ? Long.MAX_VALUE : expires.toEpochMilli();
+    }
+
     private static void requireName(String name) {
         if (name.isEmpty() || name.length() > NAME_LENGTH_MAX) {
             throw new IllegalArgumentException(

@@ -8,6 +8,7 @@ import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +38,20 @@ final class ServerProjectIT {
         String generate = PAGE.blocks("sh").get(0).code();
         build.run(directory, generate.replace("mvn -B archetype", plugin).split("[\\s\\\\]+"));
         project = directory.resolve("my-server");
+        Path pom = project.resolve("pom.xml");
+        Files.writeString(
+                pom,
+                Files.readString(pom)
+                        .replace(
+                                "<!-- Add more plug-ins here -->",
+                                PAGE.blocks("xml").get(0).code()));
+        Files.writeString(
+                project.resolve("conf/defaults.yml"), PAGE.blocks("yaml").get(0).code(), StandardOpenOption.APPEND);
+        shell().succeed(Page.of("docs/security.md").blocks("sh").stream()
+                .filter(block -> block.heading().equals("Without an identity provider"))
+                .findFirst()
+                .orElseThrow()
+                .code());
         build.run(project, "package");
 
         home = project.resolve(NAME);
@@ -57,7 +72,7 @@ final class ServerProjectIT {
     }
 
     @Test
-    void itIsPreparedAndServesWithoutFlagsForItsPlugins() throws IOException {
+    void itIsPreparedAndThenAcceptsOutsideTokensAndLimitsWrites() throws IOException {
         shell().succeed(NAME + "/bin/kvorum prepare");
         try (Stream<Path> files = Files.list(home.resolve("lib/prepared"))) {
             assertThat(files).anyMatch(file -> file.toString().endsWith(".cache"));
@@ -65,15 +80,22 @@ final class ServerProjectIT {
 
         try (ServerProcess server = ServerProcess.packagedIn(home, project)) {
             server.start();
-            shell().variable("ETCDCTL_ENDPOINTS", server.endpoint()).type(Typed.in("$ kvorumctl put a b\nOK"));
+            Shell client = shell().variable("ETCDCTL_ENDPOINTS", server.endpoint());
+            client.succeed(PAGE.blocks("sh").get(2).code());
+            client.succeed("! (set +e; " + PAGE.blocks("sh").get(3).code() + ") > writes.txt 2>&1");
         }
+        assertThat(project.resolve("writes.txt"))
+                .content()
+                .startsWith("OK\nOK\n")
+                .contains("etcdserver: too many requests");
         assertThat(project.resolve("default.etcd/member/kvorum.identity"))
                 .content()
                 .contains("rocksdb");
     }
 
     @Test
-    void theExcludedLogIsRefusedWithTheReason() {
+    void theExcludedLogIsRefusedWithTheReason() throws IOException {
+        Files.copy(project.resolve("jwks.json"), directory.resolve("jwks.json"));
         try (ServerProcess server = ServerProcess.packagedIn(home, directory)) {
             List<String> flags = List.of(
                     "--wal=chronicle",
@@ -87,6 +109,7 @@ final class ServerProjectIT {
 
     private static Shell shell() {
         return new Shell(project)
+                .variable("KVORUM_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
                 .variable("JAVA_HOME", System.getProperty("java.home"))
                 .variable("PATH", PackagedServer.HOME.resolve("bin") + ":" + System.getenv("PATH"));
     }

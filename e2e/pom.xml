@@ -20,7 +20,7 @@
     <!-- The suites that every storage, log and consensus must pass -->
     <kvorum.suites.engine>JetcdIT,GoClientIT,KubernetesIT,BackupIT,KillIT,FailuresIT,LargeRequestIT,ClusterTranscriptsIT</kvorum.suites.engine>
     <!-- The suites that every gRPC transport must pass -->
-    <kvorum.suites.transport>JetcdIT,GoClientIT,KubernetesIT,EveryCallIT,HttpIT,TlsIT,OddRequestsIT,**/attack/*IT</kvorum.suites.transport>
+    <kvorum.suites.transport>JetcdIT,GoClientIT,KubernetesIT,EveryCallIT,HttpIT,TlsIT,OddRequestsIT,SmallMemoryIT,EtcdMetricsIT,EtcdctlTranscriptsIT,ClientMemoryIT,Http2FloodsIT</kvorum.suites.transport>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <!-- Most tests here wait for servers more than they compute: two classes at a time -->

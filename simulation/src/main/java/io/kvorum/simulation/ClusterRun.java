@@ -13,6 +13,8 @@ import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.export.Exporter;
+import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.wal.WalOpener;
@@ -22,8 +24,11 @@ import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * A cluster with clients, watchers and holders of leases, and faults from a plan; judged while it runs and at its end. One
@@ -48,6 +53,7 @@ public final class ClusterRun {
     private final Violations violations;
     private final Recorder recorder;
     private final Fleet fleet = new Fleet();
+    private final Map<String, Function<ExporterContext, Exporter>> exporters = new TreeMap<>();
     private final SharedSystems shared;
     private final FaultInjector faults;
     private final FaultPlan plan;
@@ -114,6 +120,16 @@ public final class ClusterRun {
      * @param digest the same for two runs that went the same way
      */
     public record Result(List<String> violations, Coverage coverage, String trace, Duration virtualTime, long digest) {}
+
+    /**
+     * Adds an exporter to every member. Call it before {@link #run}, and check the destination afterwards.
+     *
+     * @param create is called at each start of a member
+     */
+    public ClusterRun withExporter(String name, Function<ExporterContext, Exporter> create) {
+        exporters.put(name, create);
+        return this;
+    }
 
     FaultPlan plan() {
         return plan;
@@ -302,6 +318,13 @@ public final class ClusterRun {
         @Override
         public Consensus watch(MemberId member, Consensus consensus) {
             return recorder.watch(member, consensus);
+        }
+
+        @Override
+        public Map<String, Exporter> exporters(ExporterContext context) {
+            Map<String, Exporter> created = new TreeMap<>();
+            exporters.forEach((name, create) -> created.put(name, create.apply(context)));
+            return created;
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.kvorum.engine.config.MemberIdentity;
 import io.kvorum.engine.config.Reconfiguration;
 import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
+import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
@@ -21,6 +22,8 @@ import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.export.Exporter;
+import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.peer.PeerContext;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -31,6 +34,7 @@ import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
+import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.SimulatedRuntime;
@@ -43,6 +47,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One member over all its lives: its disk stays, everything else is new after each start. */
@@ -52,6 +57,9 @@ public final class SimulatedNode {
 
     /** Some dozen writes, so that most restarts read a checkpoint. */
     private static final int CHECKPOINT_BYTES = 16 * 1024;
+
+    /** A few seconds of entries, so that a failing exporter sometimes falls behind. */
+    private static final int EXPORT_HISTORY_BYTES = 128 * 1024;
 
     private static final Authentication AUTHENTICATION =
             new Authentication(new QuickHash(), 4, Authentication.DEFAULT.tokens(), false);
@@ -63,6 +71,7 @@ public final class SimulatedNode {
     private final Bootstrap firstBootstrap;
     private final NodeWatch watch;
     private CheckpointFiles checkpoint = CheckpointFiles.inMemory();
+    private CheckpointFile exportPositions = CheckpointFiles.inMemory().full();
     private SimulatedDisk disk;
     private final Path directory;
     private final List<Runnable> endListeners = new ArrayList<>();
@@ -121,6 +130,7 @@ public final class SimulatedNode {
     public void empty() {
         disk.discard();
         checkpoint = CheckpointFiles.inMemory();
+        exportPositions = CheckpointFiles.inMemory().full();
         disk = newDisk();
         born = false;
         promised = false;
@@ -277,6 +287,10 @@ public final class SimulatedNode {
                 id,
                 consensusFactory.create(
                         consensusConfig(consensusFactory), new NodeConsensusContext(bootstrap, wal, peers)));
+        Map<String, Exporter> exporters = watch.exporters(new NodeExporterContext(runtime, CLUSTER_ID, id));
+        if (!exporters.isEmpty()) {
+            engine.export(new ExportSettings(exporters, EXPORT_HISTORY_BYTES, exportPositions), peers);
+        }
         engine.start(consensus);
         services = parts.services().apply(engine.services());
         peers.start();
@@ -318,6 +332,9 @@ public final class SimulatedNode {
                 AUTHENTICATION,
                 new Upkeep(Duration.ofSeconds(5), true, Duration.ofSeconds(4), Duration.ofSeconds(3), true));
     }
+
+    private record NodeExporterContext(NodeRuntime runtime, long clusterId, MemberId memberId)
+            implements ExporterContext {}
 
     private final class NodeStorageContext implements StorageContext {
         @Override

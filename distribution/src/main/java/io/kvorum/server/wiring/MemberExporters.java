@@ -18,8 +18,10 @@ import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.export.ExporterFactory;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +34,8 @@ final class MemberExporters {
     private static final Logger LOG = LoggerFactory.getLogger(MemberExporters.class);
     private static final long FLUSH_TIMEOUT_SECONDS = 5;
 
-    private record Context(NodeRuntime runtime, long clusterId, MemberId memberId) implements ExporterContext {}
+    private record Context(NodeRuntime runtime, long clusterId, MemberId memberId, Optional<Path> pluginDirectory)
+            implements ExporterContext {}
 
     private MemberExporters() {}
 
@@ -42,7 +45,10 @@ final class MemberExporters {
         ThreadedNodeRuntime runtime = injector.getInstance(ThreadedNodeRuntime.class);
         OpenResources resources = injector.getInstance(OpenResources.class);
         NodeIdentity identity = injector.getInstance(NodeIdentity.class);
-        Context context = new Context(runtime, identity.clusterId(), identity.memberId());
+        Optional<Path> plugins = Optional.of(configuration.get(PartSettings.PLUGIN_DIR))
+                .filter(directory -> !directory.isEmpty())
+                .map(Path::of);
+        Context context = new Context(runtime, identity.clusterId(), identity.memberId(), plugins);
         Map<String, Exporter> exporters = new HashMap<>();
         for (Part part : configuration.parts().of(Port.EXPORTER)) {
             Exporter exporter =

@@ -148,6 +148,7 @@ final class ArchiveExporter implements Exporter {
     public void flush() throws IOException {
         if (open != null) {
             open.awaitFirstBase();
+            open.close();
         }
     }
 

@@ -15,6 +15,8 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class OpenTimeline {
     private final NodeRuntime runtime;
     private final Maintenance maintenance;
     private final Lane background;
+    private final Queue<ExportSnapshot> openSnapshots = new ConcurrentLinkedQueue<>();
     private final Object firstBaseLock = new Object();
 
     /** Until it is stored. Guarded by its lock, which is held during the upload. */
@@ -126,15 +129,17 @@ final class OpenTimeline {
     }
 
     private void inBackground(ExportSnapshot snapshot, Task task) throws IOException {
+        openSnapshots.add(snapshot);
         boolean accepted = background.offer(() -> {
             try (snapshot) {
                 if (!closed) {
                     attempt("store a snapshot", task);
                 }
+            } finally {
+                openSnapshots.remove(snapshot);
             }
         });
         if (!accepted) {
-            snapshot.close();
             throw new IOException("the archive is still busy with earlier snapshots");
         }
     }
@@ -188,7 +193,9 @@ final class OpenTimeline {
         }
     }
 
+    /** Abandons the background work. */
     void close() {
         closed = true;
+        openSnapshots.forEach(ExportSnapshot::close);
     }
 }

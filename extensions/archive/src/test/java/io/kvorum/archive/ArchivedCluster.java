@@ -21,6 +21,7 @@ import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.export.SnapshotReason;
 import io.kvorum.spi.export.StateHash;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.RowHash;
 import io.kvorum.state.access.Caller;
@@ -64,6 +65,13 @@ final class ArchivedCluster {
     static ReplicatedState emptyState() {
         return ReplicatedState.open(
                 new MemoryPlugin().storageFactories().get(0).create(Config.defaults(List.of()), null));
+    }
+
+    static long hash(ReplicatedState state) {
+        FrozenState frozen = state.freeze();
+        try (StorageSnapshot unused = frozen.rows()) {
+            return state.hash(frozen, state.keys().currentRevision()).orElseThrow();
+        }
     }
 
     /** Commits a put, so the entry with index {@code n} creates revision {@code n + 1}. */
@@ -191,9 +199,8 @@ final class ArchivedCluster {
 
         Snapshot(SnapshotReason reason) {
             this.reason = reason;
-            FrozenState frozen = state.freeze();
-            hash = state.hash(frozen, position.revision()).orElseThrow();
-            try (SnapshotWriter writer = new SnapshotWriter(frozen.rows(), state.schema(), content)) {
+            hash = ArchivedCluster.hash(state);
+            try (SnapshotWriter writer = new SnapshotWriter(state.storage().snapshot(), state.schema(), content)) {
                 writer.write(Integer.MAX_VALUE);
             }
             snapshots.add(this);

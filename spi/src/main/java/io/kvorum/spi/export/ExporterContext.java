@@ -2,6 +2,8 @@ package io.kvorum.spi.export;
 
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.NodeRuntime;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** What the server provides to an exporter. Safe for any thread. */
 public interface ExporterContext {
@@ -13,4 +15,9 @@ public interface ExporterContext {
 
     /** This member's ID. */
     MemberId memberId();
+
+    /** The value of {@code --plugin-dir}, for an exporter that has plug-ins of its own. Empty if the default applies. */
+    default Optional<Path> pluginDirectory() {
+        return Optional.empty();
+    }
 }

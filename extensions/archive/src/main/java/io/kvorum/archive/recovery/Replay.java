@@ -78,7 +78,7 @@ public final class Replay {
                 listener.skippedBase(unusable);
                 continue;
             }
-            return advance(target);
+            return advance(target, timeline.newest().index());
         }
         throw new ArchiveException(
                 "timeline " + timeline.timeline().id() + " has no base snapshot at or before " + target);
@@ -92,9 +92,19 @@ public final class Replay {
         compareHash();
     }
 
-    /** Applies the entries after the state's position, up to the target or the end of the inventory. */
-    public ExportPosition advance(Target target) throws IOException {
-        long end = timeline.newest().index();
+    /** Applies the entries after the state's position, up to the target, the next base snapshot or the end of the inventory. */
+    public void advanceToNextBase(Target target) throws IOException {
+        long index = position().index();
+        advance(
+                target,
+                timeline.bases().stream()
+                        .mapToLong(ArchiveObject::last)
+                        .filter(last -> last > index)
+                        .findFirst()
+                        .orElse(timeline.newest().index()));
+    }
+
+    private ExportPosition advance(Target target, long end) throws IOException {
         long limit = target.unit() == Target.Unit.INDEX ? Math.min(end, target.limit()) : end;
         try (LogReader log = archive.readLog(timeline.timeline(), position())) {
             while (log.position().index() < limit) {

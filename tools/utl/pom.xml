@@ -35,6 +35,10 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-spi</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-archive</artifactId>
+    </dependency>
     <!-- Passwords in the log of etcd 3.4 -->
     <dependency>
       <groupId>at.favre.lib</groupId>

@@ -136,4 +136,9 @@ public final class OfflineFiles implements MemberFiles {
     public MemberIdentity found(List<String> settings, FirstState state) {
         return OfflineMember.identity(new Restoration(configuration(settings), state).run(), "");
     }
+
+    @Override
+    public void rehearse(List<String> settings, FirstState state) {
+        new Restoration(configuration(settings), state).rehearse();
+    }
 }

@@ -27,9 +27,12 @@ import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.state.schema.MarkedStorage;
 import java.nio.file.Path;
@@ -67,13 +70,20 @@ public final class Restoration {
                 .filter(text -> !text.isEmpty())
                 .map(Path::of);
         try (UnfinishedMember member = new UnfinishedMember(Path.of(configuration.dataDirectory()), log)) {
-            NodeIdentity identity = run(member);
+            NodeIdentity identity = run(member, true);
             member.finish();
             return identity;
         }
     }
 
-    private NodeIdentity run(UnfinishedMember member) {
+    /** Fills the storage, and then deletes the directory. */
+    void rehearse() {
+        try (UnfinishedMember member = new UnfinishedMember(Path.of(configuration.dataDirectory()), Optional.empty())) {
+            run(member, false);
+        }
+    }
+
+    private NodeIdentity run(UnfinishedMember member, boolean keep) {
         try (OpenResources resources = new OpenResources()) {
             // Nothing is made before it is asked for: the engine reads its state when it is made, and that is to be
             // there.
@@ -83,7 +93,12 @@ public final class Restoration {
                     MemberModule.byReflection(new RestoringModule(state)));
             Birth birth = injector.getInstance(Birth.class);
             Membership founders = ((Bootstrap.New) birth.bootstrap()).membership();
-            fill(injector.getInstance(StorageBackend.class), founders, member);
+            StorageBackend storage = injector.getInstance(StorageBackend.class);
+            fill(storage, founders, member);
+            if (!keep) {
+                storage.close();
+                return birth.identity();
+            }
             ConsensusStartup.run(injector);
             DataDirectory directory = injector.getInstance(DataDirectory.class);
             awaitLog(
@@ -144,6 +159,27 @@ public final class Restoration {
         }
     }
 
+    /** Lets Ctrl-C stop a long replay. */
+    private static final class InterruptibleStorage extends StorageDecorator {
+        private final UnfinishedMember member;
+
+        InterruptibleStorage(StorageBackend storage, UnfinishedMember member) {
+            super(storage);
+            this.member = member;
+        }
+
+        @Override
+        public void apply(WriteBatch batch) {
+            requireWanted(member);
+            super.apply(batch);
+        }
+
+        @Override
+        public LoadedRows load(SortedRows rows) {
+            return super.load(new WantedRows(rows, member));
+        }
+    }
+
     /** What a member has that lives for a moment, besides what every one has. */
     private static final class RestoringModule extends AbstractModule {
         private final FirstState state;
@@ -178,7 +214,7 @@ public final class Restoration {
                 throw new ComponentException("the storage is not durable; choose another one with --storage");
             }
             new MarkedStorage(storage, EngineRows.ALL).replaceAll(new WantedRows(state.rows(founders), member));
-            state.complete(storage, founders);
+            state.complete(new InterruptibleStorage(storage, member), founders);
             requireWanted(member);
             storage.flush().toCompletableFuture().join();
         } catch (RuntimeException failure) {

@@ -115,6 +115,11 @@ final class EtcdDirectoryIT {
                 action.run();
                 return server.found(settings, state);
             }
+
+            @Override
+            public void rehearse(List<String> settings, FirstState state) {
+                server.rehearse(settings, state);
+            }
         };
         return new Migration(intercepted, place()).fromEtcd(output("new"), false);
     }

@@ -6,6 +6,7 @@ import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.command.Completion;
 import io.kvorum.ctl.command.Information;
 import io.kvorum.ctl.command.Versions;
+import io.kvorum.utl.archive.ArchiveCommand;
 import io.kvorum.utl.command.Defrag;
 import io.kvorum.utl.command.HashKv;
 import io.kvorum.utl.command.Snapshot;
@@ -27,6 +28,7 @@ public final class Commands {
         return new Command(program, "", "Offline tool for snapshot files and the data directories of stopped members")
                 .withBelow(Work.TIMEOUT, Work.FORMAT)
                 .has(
+                        ArchiveCommand.command(),
                         Completion.command(),
                         Defrag.command(),
                         HashKv.command(),

@@ -80,4 +80,7 @@ public interface MemberFiles {
      *     {@code --initial-...}
      */
     MemberIdentity found(List<String> settings, FirstState state);
+
+    /** Builds a state like {@link #found}, and then deletes the directory. For work that needs a temporary storage. */
+    void rehearse(List<String> settings, FirstState state);
 }

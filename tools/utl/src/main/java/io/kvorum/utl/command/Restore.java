@@ -16,17 +16,9 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.etcdfile.EtcdImage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** {@code snapshot restore}: the member of a new cluster, with the state of a snapshot (T362, T374 to T385). */
 final class Restore implements Action {
-    private static final List<String> MEMBER_FLAGS =
-            List.of("name", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls");
-
     @Override
     public void run(CommandLine line, Invocation invocation) {
         Failure.require(line.words().size() == 1, "snapshot restore requires exactly one argument");
@@ -34,15 +26,14 @@ final class Restore implements Action {
         Failure.require(bump != 0 == line.isOn("mark-compacted"), "--mark-compacted required if --revision-bump > 0");
         String name = line.words().get(0);
         Work.requireFile(name, "open", invocation);
-        String directory = line.text("data-dir").isEmpty() ? line.text("name") + ".etcd" : line.text("data-dir");
-        requireNew(directory, line.text("wal-dir"), invocation);
+        RestoreDestination destination = RestoreDestination.of(line, invocation);
         try (SnapshotFile file = SnapshotFile.open(invocation.file(name));
                 Progress progress = new Progress(invocation)) {
             if (!line.isOn("skip-hash-check")) {
                 file.verify();
             }
             EtcdImage image = new EtcdImage(file);
-            MemberIdentity member = MemberFiles.ofServer().found(settings(line, invocation, directory), founders -> {
+            MemberIdentity member = MemberFiles.ofServer().found(destination.settings(), founders -> {
                 RestoredState state = new RestoredState(image, founders, bump, Versions.ETCD);
                 return new CountedRows(state.rows(), image.bytes(), progress);
             });
@@ -50,43 +41,12 @@ final class Restore implements Action {
                 progress.close();
                 invocation
                         .error()
-                        .line("restored " + name + " into " + directory + " for member " + member.memberId()
-                                + " of cluster " + Long.toHexString(member.clusterId()));
+                        .line("restored " + name + " into " + destination.directory() + " for member "
+                                + member.memberId() + " of cluster " + Long.toHexString(member.clusterId()));
             }
         } catch (IOException failure) {
             throw new ComponentException("cannot read " + name + ": " + failure, failure);
         }
-    }
-
-    private static void requireNew(String directory, String log, Invocation invocation) {
-        if (Files.exists(invocation.file(directory)) && !isEmpty(invocation.file(directory))) {
-            throw new Failure(Failure.ERROR, "data-dir \"" + directory + "\" not empty or could not be read");
-        }
-        if (!log.isEmpty() && Files.exists(invocation.file(log))) {
-            throw new Failure(Failure.ERROR, "wal-dir \"" + log + "\" exists");
-        }
-    }
-
-    /** But for what comes with a disk that is mounted there. */
-    private static boolean isEmpty(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .allMatch(name -> name.equals("lost+found") || name.startsWith("."));
-        } catch (IOException unreadable) {
-            return false;
-        }
-    }
-
-    private static List<String> settings(CommandLine line, Invocation invocation, String directory) {
-        List<String> settings = new ArrayList<>();
-        settings.add("--data-dir=" + invocation.file(directory));
-        if (!line.text("wal-dir").isEmpty()) {
-            settings.add("--wal-dir=" + invocation.file(line.text("wal-dir")));
-        }
-        for (String flag : MEMBER_FLAGS) {
-            settings.add("--" + flag + "=" + line.text(flag));
-        }
-        return settings;
     }
 
     /** Rows whose sizes are counted as they are taken. One thread. */

@@ -25,6 +25,7 @@ public final class Snapshot {
                                         "restore",
                                         "<filename> --data-dir {output dir} [options]",
                                         "Restores a snapshot file into the data directory of a new member")
+                                .with(RestoreDestination.flags())
                                 .with(restoreFlags())
                                 .runs(new Work(new Restore())),
                         new Command("status", "<filename>", "Prints a summary of a snapshot file or data directory")
@@ -36,19 +37,6 @@ public final class Snapshot {
 
     private static Flag[] restoreFlags() {
         return new Flag[] {
-            Flag.string("data-dir", "data directory to create; defaults to <name>.etcd"),
-            Flag.string("wal-dir", "directory for the write-ahead log, if it is to be outside the data directory"),
-            Flag.string("name", "default", "name of the new member"),
-            Flag.string(
-                    "initial-cluster",
-                    "default=http://localhost:2380",
-                    "members of the new cluster, as comma-separated name=URL pairs"),
-            Flag.string(
-                    "initial-cluster-token",
-                    "etcd-cluster",
-                    "token that distinguishes the new cluster from other clusters"),
-            Flag.string(
-                    "initial-advertise-peer-urls", "http://localhost:2380", "peer URLs that the new member advertises"),
             Flag.bool(
                     "skip-hash-check", "skip the checksum verification; required for member/snap/db of a stopped etcd"),
             new Flag(

@@ -14,10 +14,10 @@ import java.util.Comparator;
  * @param end the one after the last; {@link Ranges#NO_END} for no end
  * @param isGiven whether there is a wish at all: then things without a key are left out
  */
-record KeyFilter(ByteString from, ByteString end, boolean isGiven) {
+public record KeyFilter(ByteString from, ByteString end, boolean isGiven) {
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
-    static KeyFilter of(CommandLine line) {
+    public static KeyFilter of(CommandLine line) {
         boolean isKey = line.isGiven("key");
         boolean isPrefix = line.isGiven("prefix");
         Failure.require(!(isKey && isPrefix), "--key and --prefix cannot be given together");
@@ -28,7 +28,7 @@ record KeyFilter(ByteString from, ByteString end, boolean isGiven) {
         return new KeyFilter(word, word.concat(Ranges.NO_END), isKey);
     }
 
-    boolean contains(ByteString key) {
+    public boolean contains(ByteString key) {
         return !isGiven || ORDER.compare(key, from) >= 0 && (isOpen(end) || ORDER.compare(key, end) < 0);
     }
 

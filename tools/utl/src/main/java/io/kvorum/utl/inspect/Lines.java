@@ -12,15 +12,15 @@ import java.util.List;
  * Prints things, each on a line: in words, or as a JSON object whose member {@code kind} says what it is. Bytes are base64 in JSON, and
  * quoted in words, where long ones are cut.
  */
-final class Lines {
+public final class Lines {
     private static final int SHOWN_BYTES = 64;
 
     private final Output out;
     private final boolean json;
     private final StringBuilder line = new StringBuilder();
 
-    /** @throws Failure if the format is neither simple nor json */
-    Lines(String format, Output out) {
+    /** Fails unless the format is simple or json. */
+    public Lines(String format, Output out) {
         switch (format) {
             case "simple", "json" -> {}
             case "fields", "protobuf", "table" ->
@@ -31,7 +31,7 @@ final class Lines {
         this.out = out;
     }
 
-    Lines begin(String kind) {
+    public Lines begin(String kind) {
         line.setLength(0);
         line.append(json ? "{\"kind\":\"" + kind + "\"" : kind);
         return this;
@@ -59,7 +59,7 @@ final class Lines {
         return words.toString();
     }
 
-    Lines number(String name, long number) {
+    public Lines number(String name, long number) {
         return add(name, Long.toString(number), Long.toString(number));
     }
 
@@ -69,16 +69,16 @@ final class Lines {
     }
 
     /** An id of a member, a cluster or a lease. */
-    Lines id(String name, long id) {
+    public Lines id(String name, long id) {
         return add(name, "\"" + Long.toHexString(id) + "\"", Long.toHexString(id));
     }
 
-    Lines text(String name, String text) {
+    public Lines text(String name, String text) {
         return text.isEmpty() ? this : add(name, JsonText.quote(text), text);
     }
 
     /** A text that users have chosen. */
-    Lines name(String name, String text) {
+    public Lines name(String name, String text) {
         return add(name, JsonText.quote(text), Quoted.quote(text));
     }
 
@@ -97,7 +97,7 @@ final class Lines {
                         String.join(" ", texts));
     }
 
-    Lines bytes(String name, ByteString bytes) {
+    public Lines bytes(String name, ByteString bytes) {
         return add(name, base64(bytes), quoted(bytes));
     }
 
@@ -120,7 +120,7 @@ final class Lines {
                 : Quoted.quote(bytes.substring(0, SHOWN_BYTES).toByteArray()) + "... (" + bytes.size() + " bytes)";
     }
 
-    void end() {
+    public void end() {
         out.line(json ? line + "}" : line.toString());
     }
 }

@@ -13,15 +13,12 @@ import io.kvorum.state.backup.FrozenState;
 import io.kvorum.state.cluster.ClusterView;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.etcdfile.EtcdFile;
+import io.kvorum.utl.member.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -54,8 +51,8 @@ final class EtcdTarget {
 
     /** @param self whose directory it is */
     void write(ReplicatedState state, long clusterId, MemberId self) throws IOException {
-        createDirectory(member.resolve("snap"));
-        createDirectory(member.resolve("wal"));
+        PrivateFiles.createDirectory(member.resolve("snap"));
+        PrivateFiles.createDirectory(member.resolve("wal"));
         writeDatabase(state);
         // Each member is one entry of the log.
         long index = members.size();
@@ -80,13 +77,13 @@ final class EtcdTarget {
                 .map(EtcdTarget::ofNoRelease)
                 .toList();
         try (EtcdFile file = new EtcdFile(buckets);
-                FileChannel channel = create(member.resolve("snap").resolve("db"))) {
+                FileChannel channel = PrivateFiles.create(member.resolve("snap").resolve("db"))) {
             boolean isMeasured = false;
             while (!isMeasured) {
                 isMeasured = !file.measure(ROWS_AT_ONCE);
             }
             for (ByteBuffer page = file.next(); page != null; page = file.next()) {
-                writeFully(channel, page);
+                PrivateFiles.writeFully(channel, page);
             }
             channel.force(true);
         } finally {
@@ -199,33 +196,9 @@ final class EtcdTarget {
     }
 
     private static void write(Path file, byte[] content) throws IOException {
-        try (FileChannel channel = create(file)) {
-            writeFully(channel, ByteBuffer.wrap(content));
+        try (FileChannel channel = PrivateFiles.create(file)) {
+            PrivateFiles.writeFully(channel, ByteBuffer.wrap(content));
             channel.force(true);
         }
-    }
-
-    private static void writeFully(FileChannel channel, ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
-    }
-
-    private static FileChannel create(Path file) throws IOException {
-        return FileChannel.open(
-                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode(file, "rw-------"));
-    }
-
-    private static void createDirectory(Path directory) throws IOException {
-        Files.createDirectories(directory, mode(directory, "rwx------"));
-    }
-
-    private static FileAttribute<?>[] mode(Path path, String permissions) {
-        boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
-        return posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
     }
 }

@@ -20,6 +20,8 @@ import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.schema.AppliedRow;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.utl.member.BatchedReplay;
+import io.kvorum.utl.member.NewHistory;
+import io.kvorum.utl.member.NoRows;
 import java.util.List;
 import java.util.Optional;
 
@@ -96,17 +98,12 @@ final class RescuedState implements FirstState {
         ReplicatedState state = ReplicatedState.open(target);
         applyLog(state);
         WriteBatch members = new WriteBatch();
-        state.cluster().applyMembership(founders, members);
+        revision = NewHistory.begin(state, founders, revisionBump, members);
         if (!withUsers) {
             // After the log, which may have them, too.
             USERS.forEach(users -> leftUsersOut |= deleteAll(state.storage(), users, KeyRange.ALL, members));
         }
-        long newest = state.keys().currentRevision();
-        if (revisionBump > 0) {
-            MvccStore.writeCompaction(members, newest + revisionBump, -1);
-        }
         state.storage().apply(members);
-        revision = newest + revisionBump;
     }
 
     /** Takes from a snapshot what the storage had, and cannot be read there. What it says it never had, or has no more, stays away. */
@@ -160,10 +157,7 @@ final class RescuedState implements FirstState {
             USERS.stream().filter(storage::lacks).forEach(users -> deleteAll(target, users, KeyRange.ALL, batch));
         }
         if (kept.isEmpty()) {
-            // Ids of a new cluster's members may have been others' before.
-            Bytes first = Bytes.wrap(new byte[] {EngineRows.REMOVED_MEMBER});
-            Bytes end = Bytes.wrap(new byte[] {EngineRows.REMOVED_MEMBER + 1});
-            deleteAll(target, EngineRows.CLUSTER, new KeyRange(first, end), batch);
+            NewHistory.forgetRemovedMembers(target, batch);
         }
         return batch;
     }
@@ -210,27 +204,5 @@ final class RescuedState implements FirstState {
     /** Rows that a snapshot had and the storage had lost, once the member is made. */
     long filled() {
         return filled;
-    }
-
-    private static final class NoRows implements SortedRows {
-        @Override
-        public boolean next() {
-            return false;
-        }
-
-        @Override
-        public Keyspace keyspace() {
-            throw new IllegalStateException("there is no row");
-        }
-
-        @Override
-        public Bytes key() {
-            throw new IllegalStateException("there is no row");
-        }
-
-        @Override
-        public Bytes value() {
-            throw new IllegalStateException("there is no row");
-        }
     }
 }

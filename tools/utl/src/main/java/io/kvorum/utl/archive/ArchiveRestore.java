@@ -1,0 +1,132 @@
+package io.kvorum.utl.archive;
+
+import io.kvorum.archive.format.Inventory;
+import io.kvorum.archive.recovery.Replay;
+import io.kvorum.archive.recovery.Target;
+import io.kvorum.ctl.cli.CommandLine;
+import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.Flag;
+import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.server.offline.MemberFiles;
+import io.kvorum.server.offline.MemberIdentity;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.utl.command.RestoreDestination;
+import io.kvorum.utl.member.NewHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** {@code archive restore}. After a failure or an interruption, no output remains. */
+final class ArchiveRestore {
+    private static final String SNAPSHOT_FILE = "snapshot-file";
+    private static final List<String> PLUGIN_FLAGS = List.of("storage", "wal");
+
+    private final OpenArchive archive;
+    private final CommandLine line;
+    private final Invocation invocation;
+    private final long bump;
+    private final List<String> report = new ArrayList<>();
+
+    private ArchiveRestore(OpenArchive archive) {
+        this.archive = archive;
+        this.line = archive.line();
+        this.invocation = archive.invocation();
+        this.bump = Long.parseUnsignedLong(line.text("bump-revision"));
+    }
+
+    static void run(OpenArchive archive) throws IOException {
+        ArchiveRestore restore = new ArchiveRestore(archive);
+        if (archive.line().isGiven(SNAPSHOT_FILE)) {
+            restore.toSnapshotFile();
+        } else {
+            restore.toDirectory();
+        }
+        restore.report.forEach(archive.invocation().out()::line);
+    }
+
+    private void toDirectory() throws IOException {
+        RestoreDestination destination = RestoreDestination.of(line, invocation);
+        long members = Arrays.stream(line.text("initial-cluster").split(","))
+                .map(member -> member.replaceFirst("=.*", ""))
+                .distinct()
+                .count();
+        RestorePoint point = RestorePoint.of(archive, members > 1);
+        List<String> settings = new ArrayList<>(destination.settings());
+        PLUGIN_FLAGS.stream().filter(line::isGiven).forEach(flag -> settings.add("--" + flag + "=" + line.text(flag)));
+        MemberIdentity member = MemberFiles.ofServer().found(settings, new ReplayedState((state, founders) -> {
+            replay(point, state);
+            WriteBatch batch = new WriteBatch();
+            NewHistory.forgetRemovedMembers(state.storage(), batch);
+            NewHistory.begin(state, founders, bump, batch);
+            state.storage().apply(batch);
+        }));
+        report.add("created " + destination.directory() + " for member " + member.memberId() + " of cluster "
+                + Long.toHexString(member.clusterId()));
+        if (archive.all().stream().noneMatch(each -> each.timeline().clusterId() == member.clusterId())) {
+            report.add("the cluster ID has changed; to write to the same archive, start the members with"
+                    + " --archive-previous-cluster="
+                    + Long.toHexString(point.timeline().timeline().clusterId()));
+        }
+    }
+
+    private void toSnapshotFile() throws IOException {
+        Stream.concat(
+                        PLUGIN_FLAGS.stream(),
+                        Arrays.stream(RestoreDestination.flags()).map(Flag::name))
+                .filter(line::isGiven)
+                .findFirst()
+                .ifPresent(flag -> {
+                    throw Failure.badArguments("--" + flag + " applies to a data directory, not to --" + SNAPSHOT_FILE);
+                });
+        Path file = invocation.file(line.text(SNAPSHOT_FILE)).toAbsolutePath();
+        if (Files.exists(file)) {
+            throw new ComponentException(file + " already exists; choose a new file");
+        }
+        RestorePoint point = RestorePoint.of(archive, false);
+        try (Workspace workspace = Workspace.in(Objects.requireNonNull(file.getParent()))) {
+            workspace.run(state -> {
+                replay(point, state);
+                SnapshotExport.write(state, bump, workspace.output(), invocation);
+            });
+            Files.move(workspace.output(), file);
+        }
+        report.add("created " + line.text(SNAPSHOT_FILE));
+    }
+
+    private void replay(RestorePoint point, ReplicatedState state) throws IOException {
+        Inventory timeline = point.timeline();
+        try (ReplayProgress progress = new ReplayProgress(invocation)) {
+            Replay replay = new Replay(archive.archive(), timeline, state, progress);
+            report.add("restored " + Target.describe(replay.restore(point.target())) + " from timeline "
+                    + timeline.timeline().id());
+        }
+        if (point.target().unit() == Target.Unit.MILLISECONDS && point.target().limit() > timeline.endMilliseconds()) {
+            report.add("the timeline ends at " + Instant.ofEpochMilli(timeline.endMilliseconds())
+                    + "; the cluster was idle or down after that, or its later changes were not archived");
+        }
+        if (bump != 0) {
+            reportBump(NewHistory.bumped(state, bump));
+        }
+    }
+
+    private void reportBump(long revision) {
+        report.add("the revision is now " + revision + ", and earlier revisions are marked as compacted");
+        long highest = archive.all().stream()
+                .filter(Inventory::isRecoverable)
+                .mapToLong(timeline -> timeline.newest().revision())
+                .max()
+                .orElseThrow();
+        if (highest >= revision) {
+            report.add("warning: the archive already has revision " + highest
+                    + "; if clients have seen it, restore again with a larger --bump-revision");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.kvorum.utl.archive;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.archive.format.ArchiveObject;
+import io.kvorum.archive.format.Inventory;
+import io.kvorum.archive.recovery.Replay;
+import io.kvorum.archive.recovery.Target;
+import io.kvorum.ctl.cli.CommandLine;
+import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.text.Quoted;
+import io.kvorum.ctl.text.Text;
+import io.kvorum.ctl.text.TypedTime;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.export.ExportPosition;
+import io.kvorum.state.ReplicatedState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/** The state that the flags of {@code archive restore} select. */
+record RestorePoint(Inventory timeline, Target target) {
+    private static final String DELETED_KEY = "before-delete-of";
+
+    /** With several members, each run of the command must select the same state. */
+    static RestorePoint of(OpenArchive archive, boolean severalMembers) throws IOException {
+        CommandLine line = archive.line();
+        if (Stream.of("at", "revision", DELETED_KEY).filter(line::isGiven).count() > 1) {
+            throw Failure.badArguments("specify only one of --at, --revision and --" + DELETED_KEY);
+        }
+        Optional<TypedTime> at = archive.time("at");
+        if (severalMembers
+                && !line.isGiven("revision")
+                && at.map(TypedTime::isRelative).orElse(true)) {
+            throw Failure.badArguments(
+                    "all members must restore the same state; specify --revision or an absolute --at,"
+                            + " or create one --snapshot-file for all of them");
+        }
+        if (line.isGiven(DELETED_KEY)) {
+            return beforeDeletion(archive, Text.message(line.text(DELETED_KEY)));
+        }
+        Target target = line.isGiven("revision")
+                ? Target.revision(line.number("revision"))
+                : at.map(time -> Target.time(time.instant())).orElse(Target.LATEST);
+        return new RestorePoint(target.select(archive.selected()), target);
+    }
+
+    private static RestorePoint beforeDeletion(OpenArchive archive, ByteString key) throws IOException {
+        List<Inventory> latestFirst = archive.selected().stream()
+                .sorted(Comparator.comparingLong(Inventory::endMilliseconds).reversed())
+                .toList();
+        List<RestorePoint> found = new ArrayList<>();
+        Workspace.run(archive, state -> search(archive, latestFirst, key, state).ifPresent(found::add));
+        return found.stream()
+                .findFirst()
+                .orElseThrow(() -> new ComponentException(
+                        "the archive contains no deletion of the key " + Quoted.quote(key.toByteArray())
+                                + "; 'kvorumutl archive log --prefix' shows the changes under a prefix"));
+    }
+
+    /** Searches backwards from base to base, because the deletion is usually recent. */
+    private static Optional<RestorePoint> search(
+            OpenArchive archive, List<Inventory> timelines, ByteString key, ReplicatedState state) throws IOException {
+        AtomicReference<ExportPosition> last = new AtomicReference<>();
+        for (Inventory timeline : timelines) {
+            List<ArchiveObject> bases = timeline.bases();
+            for (int i = bases.size() - 1; i >= 0; i--) {
+                try (ReplayProgress progress = new ReplayProgress(archive.invocation(), (entry, change) -> {
+                    if (change.isDeletion() && change.key().equals(key)) {
+                        last.set(entry.position());
+                    }
+                })) {
+                    Replay replay = new Replay(archive.archive(), timeline, state, progress);
+                    replay.load(bases.get(i));
+                    replay.advanceToNextBase(Target.LATEST);
+                }
+                ExportPosition deletion = last.get();
+                if (deletion != null) {
+                    archive.invocation().error().line("the key was last deleted in " + Target.describe(deletion));
+                    return Optional.of(new RestorePoint(timeline, Target.index(deletion.index() - 1)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,52 @@
+package io.kvorum.utl.archive;
+
+import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.ctl.command.Versions;
+import io.kvorum.ctl.session.Progress;
+import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.state.backup.EtcdBuckets;
+import io.kvorum.state.backup.FrozenState;
+import io.kvorum.state.etcdfile.EtcdFile;
+import io.kvorum.state.snapshot.SnapshotFormat;
+import io.kvorum.utl.member.NewHistory;
+import io.kvorum.utl.member.PrivateFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+
+/** Writes a state as {@code etcdctl snapshot save} would. */
+final class SnapshotExport {
+    private SnapshotExport() {}
+
+    static void write(ReplicatedState state, long bump, Path file, Invocation invocation) throws IOException {
+        FrozenState frozen = state.freeze();
+        try (StorageSnapshot rows = frozen.rows();
+                FileChannel channel = PrivateFiles.create(file);
+                Progress progress = new Progress(invocation)) {
+            FrozenState bumped = new FrozenState(
+                    rows,
+                    frozen.at(),
+                    frozen.cluster(),
+                    frozen.users(),
+                    bump == 0 ? frozen.compactRevision() : NewHistory.bumped(state, bump),
+                    frozen.finishedCompactRevision());
+            MessageDigest digest = SnapshotFormat.digest();
+            try (EtcdFile image = new EtcdFile(EtcdBuckets.of(bumped, Versions.ETCD))) {
+                boolean isMeasured = false;
+                while (!isMeasured) {
+                    isMeasured = !image.measure(Integer.MAX_VALUE);
+                }
+                for (ByteBuffer pages = image.next(); pages != null; pages = image.next()) {
+                    digest.update(pages.duplicate());
+                    PrivateFiles.writeFully(channel, pages);
+                    progress.show(channel.position(), image.bytes());
+                }
+            }
+            PrivateFiles.writeFully(channel, ByteBuffer.wrap(digest.digest()));
+            channel.force(true);
+        }
+    }
+}

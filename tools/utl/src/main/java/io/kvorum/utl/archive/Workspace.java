@@ -1,0 +1,53 @@
+package io.kvorum.utl.archive;
+
+import io.kvorum.server.offline.MemberFiles;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.state.ReplicatedState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A private temporary directory. Replaying into it instead of into memory lets the tool handle any state that a member can. */
+record Workspace(Path directory) implements AutoCloseable {
+    interface Task {
+        void run(ReplicatedState state) throws IOException;
+    }
+
+    static Workspace in(Path parent) {
+        try {
+            return new Workspace(Files.createTempDirectory(parent, "kvorumutl-"));
+        } catch (IOException failure) {
+            throw new ComponentException("cannot create a temporary directory in " + parent + ": " + failure, failure);
+        }
+    }
+
+    /** Runs a task on an empty state in {@code --temp-dir}. */
+    static void run(OpenArchive archive, Task task) throws IOException {
+        String parent = archive.line().isGiven("temp-dir")
+                ? archive.line().text("temp-dir")
+                : System.getProperty("java.io.tmpdir");
+        try (Workspace workspace = in(archive.invocation().file(parent))) {
+            workspace.run(task);
+        }
+    }
+
+    /** Runs a task on an empty state, which is deleted afterwards. */
+    void run(Task task) {
+        MemberFiles.ofServer()
+                .rehearse(
+                        List.of("--data-dir=" + directory.resolve("state")),
+                        new ReplayedState((state, founders) -> task.run(state)));
+    }
+
+    /** A file that is deleted with the workspace, unless it has been moved away. */
+    Path output() {
+        return directory.resolve("output");
+    }
+
+    @Override
+    public void close() throws IOException {
+        Files.deleteIfExists(output());
+        Files.delete(directory);
+    }
+}

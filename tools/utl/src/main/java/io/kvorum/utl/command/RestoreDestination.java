@@ -1,0 +1,83 @@
+package io.kvorum.utl.command;
+
+import io.kvorum.ctl.cli.CommandLine;
+import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.Flag;
+import io.kvorum.ctl.cli.Invocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The member that a restore creates, as etcdutl's flags describe it.
+ *
+ * @param directory as the user typed it
+ * @param settings of the server for that member
+ */
+public record RestoreDestination(String directory, List<String> settings) {
+    private static final List<String> MEMBER_FLAGS =
+            List.of("name", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls");
+
+    public static Flag[] flags() {
+        return new Flag[] {
+            Flag.string("data-dir", "data directory to create; defaults to <name>.etcd"),
+            Flag.string("wal-dir", "directory for the write-ahead log, if it is to be outside the data directory"),
+            Flag.string("name", "default", "name of the new member"),
+            Flag.string(
+                    "initial-cluster",
+                    "default=http://localhost:2380",
+                    "members of the new cluster, as comma-separated name=URL pairs"),
+            Flag.string(
+                    "initial-cluster-token",
+                    "etcd-cluster",
+                    "token that distinguishes the new cluster from other clusters"),
+            Flag.string(
+                    "initial-advertise-peer-urls", "http://localhost:2380", "peer URLs that the new member advertises")
+        };
+    }
+
+    /**
+     * Reads the flags.
+     *
+     * @throws Failure if the directories are in use
+     */
+    public static RestoreDestination of(CommandLine line, Invocation invocation) {
+        String directory = line.text("data-dir").isEmpty() ? line.text("name") + ".etcd" : line.text("data-dir");
+        requireNew(directory, line.text("wal-dir"), invocation);
+        return new RestoreDestination(directory, settings(line, invocation, directory));
+    }
+
+    private static void requireNew(String directory, String log, Invocation invocation) {
+        if (Files.exists(invocation.file(directory)) && !isEmpty(invocation.file(directory))) {
+            throw new Failure(Failure.ERROR, "data-dir \"" + directory + "\" not empty or could not be read");
+        }
+        if (!log.isEmpty() && Files.exists(invocation.file(log))) {
+            throw new Failure(Failure.ERROR, "wal-dir \"" + log + "\" exists");
+        }
+    }
+
+    /** But for what comes with a disk that is mounted there. */
+    private static boolean isEmpty(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString())
+                    .allMatch(name -> name.equals("lost+found") || name.startsWith("."));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    private static List<String> settings(CommandLine line, Invocation invocation, String directory) {
+        List<String> settings = new ArrayList<>();
+        settings.add("--data-dir=" + invocation.file(directory));
+        if (!line.text("wal-dir").isEmpty()) {
+            settings.add("--wal-dir=" + invocation.file(line.text("wal-dir")));
+        }
+        for (String flag : MEMBER_FLAGS) {
+            settings.add("--" + flag + "=" + line.text(flag));
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,58 @@
+package io.kvorum.utl.member;
+
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.storage.KeyRange;
+import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.state.mvcc.MvccStore;
+import io.kvorum.state.schema.AppliedRow;
+import io.kvorum.state.schema.EngineRows;
+
+/** Turns a recovered state into the first state of a new cluster. */
+public final class NewHistory {
+    private NewHistory() {}
+
+    /**
+     * Adds the changes to a batch.
+     *
+     * @param bump how far to raise the revision, which is then marked as compacted; 0 for not at all
+     * @return the new cluster's revision
+     */
+    public static long begin(ReplicatedState state, Membership founders, long bump, WriteBatch batch) {
+        state.cluster().applyMembership(founders, batch);
+        long revision = bumped(state, bump);
+        if (bump > 0) {
+            MvccStore.writeCompaction(batch, revision, -1);
+        }
+        // The state no longer results from the log, so exporters must not recognise its position and continue the old
+        // history.
+        new AppliedRow(state.applied().index(), state.applied().term(), state.wallMilliseconds() + 1).write(batch);
+        return revision;
+    }
+
+    /** The state's revision plus a bump, which is unsigned. */
+    public static long bumped(ReplicatedState state, long bump) {
+        long revision = state.keys().currentRevision();
+        if (bump < 0 || revision + bump < 0) {
+            throw new ComponentException("revision " + revision + " cannot be increased by "
+                    + Long.toUnsignedString(bump) + "; choose a smaller --bump-revision");
+        }
+        return revision + bump;
+    }
+
+    /** Deletes the IDs of removed members, because the members of a new cluster may have the same IDs. */
+    public static void forgetRemovedMembers(StorageBackend storage, WriteBatch batch) {
+        KeyRange removed = new KeyRange(
+                Bytes.wrap(new byte[] {EngineRows.REMOVED_MEMBER}),
+                Bytes.wrap(new byte[] {EngineRows.REMOVED_MEMBER + 1}));
+        try (RowCursor rows = storage.scan(EngineRows.CLUSTER, removed, false, Integer.MAX_VALUE)) {
+            while (rows.next()) {
+                batch.delete(EngineRows.CLUSTER, rows.key());
+            }
+        }
+    }
+}

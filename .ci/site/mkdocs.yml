@@ -48,6 +48,7 @@ nav:
       - rate-limits.md
       - data.md
       - recovery.md
+      - standby.md
       - kvorumutl.md
       - choosing-parts.md
       - postgresql.md

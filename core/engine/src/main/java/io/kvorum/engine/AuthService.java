@@ -304,7 +304,10 @@ final class AuthService implements Auth {
             Consumer<Rights> rule,
             Function<AuthView, A> answer) {
         calls.admit(
-                context, request, reply, caller -> gate.enter(() -> tell(caller, reply, rule, answer), reply::fail));
+                context,
+                request,
+                reply,
+                caller -> gate.enterUnlessReadOnly(() -> tell(caller, reply, rule, answer), reply::fail));
     }
 
     private <A> void tell(Caller caller, Reply<A> reply, Consumer<Rights> rule, Function<AuthView, A> answer) {

@@ -138,7 +138,7 @@ final class CallGate {
     /** Continues when this member has applied the login of the caller's token (R215), or the authenticators have verified it. */
     void awaitToken(RequestContext context, Reply<?> reply, Runnable next) {
         if (callers.areAsked() && callers.isAhead(context)) {
-            gate.enter(() -> callers.authenticate(context, reply, next), reply::fail);
+            gate.enterUnlessReadOnly(() -> callers.authenticate(context, reply, next), reply::fail);
         } else {
             callers.authenticate(context, reply, next);
         }

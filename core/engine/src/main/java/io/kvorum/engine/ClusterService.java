@@ -143,7 +143,9 @@ final class ClusterService implements Cluster {
     }
 
     private <A> void change(MembershipChange change, Reply<A> reply, Function<List<Member>, A> answer) {
-        changes.change(change, reply.from(answer));
+        gate.readOnly()
+                .ifPresentOrElse(
+                        readOnly -> reply.fail(readOnly.refusal()), () -> changes.change(change, reply.from(answer)));
     }
 
     private MemberListResponse list() {

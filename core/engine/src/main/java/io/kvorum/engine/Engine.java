@@ -47,6 +47,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -222,13 +223,7 @@ public final class Engine {
             exports.get().start(gate);
         }
         CorruptionChecks corruption = hashes.checks(gate);
-        ready = publication.published().thenCompose(done -> CaughtUp.await(core.runtime, core.applyLane, gate));
-        if (core.config.upkeep().hashesAtStart()) {
-            ready = ready.thenCompose(caughtUp -> corruption.beforeServing());
-        }
-        for (FeatureActivation feature : features) {
-            ready = ready.thenCompose(caughtUp -> feature.start());
-        }
+        ready = gate.readOnly().isPresent() ? firstLeader() : caughtUp(gate, corruption);
         ServiceWiring wiring = new ServiceWiring(
                 core,
                 consensus,
@@ -251,6 +246,24 @@ public final class Engine {
                 .start(core.config.compaction().retention());
         corruption.start();
         watches.watchLeader();
+    }
+
+    private CompletionStage<Void> caughtUp(ReadGate gate, CorruptionChecks corruption) {
+        CompletionStage<Void> caughtUp =
+                publication.published().thenCompose(done -> CaughtUp.await(core.runtime, core.applyLane, gate));
+        if (core.config.upkeep().hashesAtStart()) {
+            caughtUp = caughtUp.thenCompose(done -> corruption.beforeServing());
+        }
+        for (FeatureActivation feature : features) {
+            caughtUp = caughtUp.thenCompose(done -> feature.start());
+        }
+        return caughtUp;
+    }
+
+    private CompletionStage<Void> firstLeader() {
+        FirstLeader first = new FirstLeader(new CompletableFuture<>());
+        components.add(first);
+        return first.known();
     }
 
     /**

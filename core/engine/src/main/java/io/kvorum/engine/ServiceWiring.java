@@ -22,6 +22,7 @@ import io.kvorum.engine.election.LockService;
 import io.kvorum.engine.lease.LeaseAnswers;
 import io.kvorum.engine.lease.LeaseAuthority;
 import io.kvorum.engine.lease.LeaseReads;
+import io.kvorum.engine.lease.ReadOnlyLeases;
 import io.kvorum.engine.maintenance.BackendHash;
 import io.kvorum.engine.maintenance.DowngradeCalls;
 import io.kvorum.engine.maintenance.HashMeters;
@@ -123,8 +124,10 @@ record ServiceWiring(
                 gate,
                 leaseGate,
                 core.proposals);
-        LeaseAuthority authority =
-                peers.leases(standing, new LeaseAnswers(core.leases, core.leaseClock, standing, core::publishedHeader));
+        LeaseAuthority authority = gate.readOnly().isPresent()
+                ? new ReadOnlyLeases(core.leases, gate.readOnly().get())
+                : peers.leases(
+                        standing, new LeaseAnswers(core.leases, core.leaseClock, standing, core::publishedHeader));
         return new LeaseService(
                 calls,
                 core.callers,
@@ -148,6 +151,7 @@ record ServiceWiring(
                 passwords,
                 core.proposals,
                 gate,
+                core.applyLane,
                 core.runtime.secureRandom());
         return new AuthService(
                 calls, core.proposals, gate, core.state.users(), passwords, logins, core::publishedHeader);

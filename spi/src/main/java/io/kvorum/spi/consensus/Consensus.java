@@ -3,6 +3,7 @@ package io.kvorum.spi.consensus;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -54,6 +55,15 @@ public interface Consensus extends AutoCloseable {
      */
     default List<String> troubles() {
         return List.of();
+    }
+
+    /**
+     * Makes this a read-only member, which follows a log without belonging to its cluster. The server rejects writes and linearizable
+     * reads with this text, and proposes nothing. It starts serving when the machine is first told of a leader, which must be another
+     * member. Constant, and available before {@link #start}.
+     */
+    default Optional<String> readOnlyReason() {
+        return Optional.empty();
     }
 
     /** What replication was like so far, for people who look at it; cheap, never blocks. */

@@ -9,6 +9,7 @@ import io.kvorum.ctl.command.Versions;
 import io.kvorum.utl.archive.ArchiveCommand;
 import io.kvorum.utl.command.Defrag;
 import io.kvorum.utl.command.HashKv;
+import io.kvorum.utl.command.Promote;
 import io.kvorum.utl.command.Snapshot;
 import io.kvorum.utl.command.Work;
 import io.kvorum.utl.inspect.Inspect;
@@ -35,6 +36,7 @@ public final class Commands {
                         Information.help(),
                         Inspect.command(),
                         MoveData.command(),
+                        Promote.command(),
                         SalvageCommand.command(),
                         Snapshot.command(),
                         new Command("version", "", "Prints the version").runs(Commands::version));

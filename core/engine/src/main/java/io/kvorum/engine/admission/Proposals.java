@@ -9,6 +9,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.config.ReadOnly;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
@@ -62,6 +63,7 @@ public final class Proposals implements Component {
     private final ConcurrentLinkedQueue<Parked> parked = new ConcurrentLinkedQueue<>();
 
     private volatile Consensus consensus;
+    private volatile Optional<ReadOnly> readOnly = Optional.empty();
     private volatile boolean stopped;
     private volatile boolean backlogged;
 
@@ -102,6 +104,7 @@ public final class Proposals implements Component {
     /** Names the algorithm that takes proposals from now on, and begins to sweep. Once. */
     public void start(Consensus algorithm, Lane sweepLane) {
         consensus = algorithm;
+        readOnly = ReadOnly.of(algorithm);
         scheduleSweep(sweepLane);
     }
 
@@ -115,6 +118,10 @@ public final class Proposals implements Component {
             RequestContext context, Caller caller, Operation<Q, A> operation, Q request, Reply<A> reply) {
         if (stopped) {
             reply.fail(new KvorumException(ErrorCode.STOPPED));
+            return;
+        }
+        if (readOnly.isPresent()) {
+            reply.fail(readOnly.get().refusal());
             return;
         }
         if (!operation.since().isEmpty() && !agreedRelease.test(operation.since())) {
@@ -209,7 +216,7 @@ public final class Proposals implements Component {
      * @param decidedTerm the term in which this node decided it as the leader, or 0 (CON-10)
      */
     public <Q extends MessageLite> void proposeInternal(Operation<Q, ?> operation, Q request, long decidedTerm) {
-        if (stopped) {
+        if (stopped || readOnly.isPresent()) {
             return;
         }
         Bytes command = Command.encode(

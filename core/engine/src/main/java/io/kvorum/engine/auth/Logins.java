@@ -10,6 +10,7 @@ import io.kvorum.api.kvorumpb.Login;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.config.TokenScheme;
 import io.kvorum.engine.read.ReadGate;
+import io.kvorum.spi.runtime.Lane;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.auth.AuthStore;
@@ -28,6 +29,7 @@ public final class Logins {
     private final KnownPasswords passwords;
     private final Proposals proposals;
     private final ReadGate gate;
+    private final Lane applyLane;
     private final RandomGenerator random;
 
     /** @param random safe for any thread, and nobody foresees it */
@@ -39,6 +41,7 @@ public final class Logins {
             Passwords passwords,
             Proposals proposals,
             ReadGate gate,
+            Lane applyLane,
             RandomGenerator random) {
         this.scheme = scheme;
         this.store = store;
@@ -47,6 +50,7 @@ public final class Logins {
         this.passwords = new KnownPasswords(passwords, random);
         this.proposals = proposals;
         this.gate = gate;
+        this.applyLane = applyLane;
         this.random = random;
     }
 
@@ -68,7 +72,7 @@ public final class Logins {
             }
         });
         // A user or password that was acknowledged anywhere counts here.
-        gate.enter(() -> compare(context, request, token), reply::fail);
+        gate.enterUnlessReadOnly(() -> compare(context, request, token), reply::fail);
     }
 
     private void compare(RequestContext context, AuthenticateRequest request, Reply<String> reply) {
@@ -151,6 +155,20 @@ public final class Logins {
                 .setAuthRevision(user.authRevision())
                 .build();
         Reply<Long> index = reply.from(entry -> secret + "." + entry);
-        proposals.propose(context, user, Operations.LOGIN, login, index);
+        if (gate.readOnly().isEmpty()) {
+            proposals.propose(context, user, Operations.LOGIN, login, index);
+        } else if (!applyLane.offer(() -> rememberHere(login, user, index))) {
+            reply.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
+        }
+    }
+
+    /** A read-only member cannot log the login. On the apply lane, no password changes between the check and the new token. */
+    private void rememberHere(Login login, Caller user, Reply<Long> index) {
+        if (store.published().revision() == user.authRevision()) {
+            tokens.add(login.getTokenDigest(), user);
+            index.complete(0L);
+        } else {
+            index.fail(new KvorumException(ErrorCode.AUTH_OLD_REVISION));
+        }
     }
 }

@@ -209,6 +209,7 @@ public final class Exports implements Component {
      */
     public CompletionStage<Void> finish() {
         runtime.schedule(lane, Duration.ZERO, () -> {
+            LOG.info("stopping the exporters at revision {}", history.end().revision());
             finishing = true;
             onFollowing();
             onIdle();

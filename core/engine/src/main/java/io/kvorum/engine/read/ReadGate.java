@@ -3,6 +3,7 @@ package io.kvorum.engine.read;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.config.ReadOnly;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.runtime.Lane;
@@ -38,6 +39,7 @@ public final class ReadGate implements Component {
     private final NodeRuntime runtime;
     private final Lane lane;
     private final Consensus consensus;
+    private final Optional<ReadOnly> readOnly;
     private final LongSupplier appliedIndex;
     private final Duration timeout;
     private final Signal arrivals;
@@ -69,6 +71,7 @@ public final class ReadGate implements Component {
         this.runtime = runtime;
         this.lane = lane;
         this.consensus = consensus;
+        this.readOnly = ReadOnly.of(consensus);
         this.appliedIndex = appliedIndex;
         this.timeout = timeout;
         this.arrivals = lane.signal(this::beginRound);
@@ -112,8 +115,26 @@ public final class ReadGate implements Component {
         });
     }
 
+    /** Present on a read-only member, whose gate refuses every read. */
+    public Optional<ReadOnly> readOnly() {
+        return readOnly;
+    }
+
+    /** The same as {@link #enter(Runnable, Consumer)}, but a read-only member passes at once, with the state that it has. */
+    public void enterUnlessReadOnly(Runnable pass, Consumer<KvorumException> refuse) {
+        if (readOnly.isPresent()) {
+            pass.run();
+        } else {
+            enter(pass, refuse);
+        }
+    }
+
     /** Any thread; never blocks. */
     public void enter(Passage passage) {
+        if (readOnly.isPresent()) {
+            passage.refuse(readOnly.get().refusal());
+            return;
+        }
         if (answersAtOnce && waiting.get() == 0) {
             CompletableFuture<Long> index = consensus.readIndex().toCompletableFuture();
             if (!index.isDone()) {

@@ -76,7 +76,7 @@ record OptionalComponents(PluginRegistry registry, Config values, Map<String, Gi
         return named;
     }
 
-    private boolean enablesItself(Part part) {
+    boolean enablesItself(Part part) {
         return part.call(
                 () -> ((OptionalComponentFactory<?, ?>) part.factory()).enablesItself(key -> isSet(part, key)));
     }

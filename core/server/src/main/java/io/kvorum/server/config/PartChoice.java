@@ -11,6 +11,7 @@ import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.PluginRegistry;
 import io.kvorum.server.plugin.Port;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.OptionalComponentFactory;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.ConsensusFactory;
@@ -32,7 +33,7 @@ record PartChoice(
         Findings findings) {
     /** Empty if one of them cannot be picked; the findings say why. */
     Optional<ChosenParts> choose() {
-        Part consensus = choose(Port.CONSENSUS, values.get(PartSettings.CONSENSUS));
+        Part consensus = chooseConsensus();
         boolean keepsLog = consensus == null || uses(consensus, ConsensusFactory.Part.WAL);
         Optional<Part> wal = keepsLog ? Optional.ofNullable(chooseLog()) : noLog(consensus);
         Part storage = choose(Port.STORAGE, values.get(PartSettings.STORAGE));
@@ -54,6 +55,27 @@ record PartChoice(
         return complete
                 ? Optional.of(new ChosenParts(consensus, wal, storage, peers, clients, optional))
                 : Optional.empty();
+    }
+
+    private Part chooseConsensus() {
+        String name = PartSettings.CONSENSUS.name();
+        OptionalComponents optional = new OptionalComponents(registry, values, given, findings);
+        for (Part part : registry.parts(Port.CONSENSUS)) {
+            if (part.factory() instanceof OptionalComponentFactory && optional.enablesItself(part)) {
+                if (!values.get(PartSettings.CONSENSUS).equals(part.name())) {
+                    Given other = given.get(name);
+                    if (other != null && other.origin().source() != Origin.Source.BUILD) {
+                        findings.refuse("--" + name + "=" + other.text() + " (" + other.origin()
+                                + ") conflicts with the settings of \"" + part.name() + "\"; remove one of them");
+                    }
+                    effective.put(
+                            name,
+                            new EffectiveSetting(name, part.name(), Origin.insteadOfDefault("its settings select it")));
+                }
+                return part;
+            }
+        }
+        return choose(Port.CONSENSUS, values.get(PartSettings.CONSENSUS));
     }
 
     /**

@@ -50,7 +50,7 @@ final class Restore implements Action {
     }
 
     /** Rows whose sizes are counted as they are taken. One thread. */
-    private static final class CountedRows implements SortedRows {
+    static final class CountedRows implements SortedRows {
         private final SortedRows rows;
         private final long all;
         private final Progress progress;

@@ -1,0 +1,56 @@
+package io.kvorum.archive.standby;
+
+import io.kvorum.spi.export.ExportPosition;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Where a standby continues reading after a restart. The storage is durable at least up to here.
+ *
+ * <p>The file has one line: the format (1), the timeline's ID, and the position's index, term, revision and time.
+ */
+record Bookmark(String timeline, ExportPosition position) {
+    private static final String FILE = "bookmark";
+    private static final Pattern LINE = Pattern.compile("1 (\\S+) (\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,18})\n");
+
+    /** Empty if the file is missing or unusable. The standby then starts from a base snapshot. */
+    static Optional<Bookmark> read(Path directory) throws IOException {
+        Matcher line;
+        try {
+            line = LINE.matcher(Files.readString(directory.resolve(FILE), StandardCharsets.ISO_8859_1));
+        } catch (NoSuchFileException missing) {
+            return Optional.empty();
+        }
+        return line.matches()
+                ? Optional.of(new Bookmark(
+                        line.group(1),
+                        new ExportPosition(number(line, 2), number(line, 3), number(line, 4), number(line, 5))))
+                : Optional.empty();
+    }
+
+    private static long number(Matcher line, int group) {
+        return Long.parseLong(line.group(group));
+    }
+
+    /** The directory is not synced, because the previous bookmark remains valid. */
+    void write(Path directory) throws IOException {
+        String line = "1 " + timeline + " " + position.index() + " " + position.term() + " " + position.revision() + " "
+                + position.wallMilliseconds() + "\n";
+        Path draft = directory.resolve(FILE + ".draft");
+        Files.deleteIfExists(draft);
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        Files.writeString(draft, line, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+        Files.move(draft, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,232 @@
+package io.kvorum.archive.standby;
+
+import io.kvorum.archive.format.Archive;
+import io.kvorum.archive.format.ArchiveException;
+import io.kvorum.archive.format.ArchiveObject;
+import io.kvorum.archive.format.ArchivedEntry;
+import io.kvorum.archive.format.Inventory;
+import io.kvorum.archive.format.LogReader;
+import io.kvorum.archive.format.Timeline;
+import io.kvorum.spi.consensus.AppliedState;
+import io.kvorum.spi.consensus.CommittedEntry;
+import io.kvorum.spi.export.ExportPosition;
+import io.kvorum.spi.runtime.Clock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the state to the end of the archive. It applies the log while it can, and loads a base snapshot after a gap or when retention has
+ * deleted the entries it needs. It never goes back, and never follows a restored cluster that has. One thread; blocks.
+ */
+final class Follower implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
+    private static final int BATCH_ENTRIES = 1_000;
+    private static final long BATCH_BYTES = 4 << 20;
+    private static final long SAVE_BYTES = 16 << 20;
+    private static final long SAVE_NANOSECONDS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Each costs a few listings. More than one, because the newest timeline may have been abandoned by a deposed leader. */
+    private static final int TIMELINES_COMPARED = 3;
+
+    private record Source(Timeline timeline, LogReader log) {}
+
+    private final Archive archive;
+    private final BlockingMachine machine;
+    private final Path directory;
+    private final Clock clock;
+    private @Nullable Source source;
+    private long unsavedBytes;
+    private long savedNanoseconds;
+    private long savedIndex;
+
+    Follower(Archive archive, BlockingMachine machine, Path directory, Clock clock) {
+        this.archive = archive;
+        this.machine = machine;
+        this.directory = directory;
+        this.clock = clock;
+        this.savedNanoseconds = clock.nanoseconds();
+    }
+
+    /** The position up to which the archive has been read; empty before the standby has found its place. */
+    Optional<ExportPosition> position() {
+        return Optional.ofNullable(source).map(current -> current.log().position());
+    }
+
+    /**
+     * Makes one step.
+     *
+     * @param searchBases whether to list the base snapshots at the end of the log, which costs more than listing new segments
+     * @return false at the end of the archive
+     */
+    boolean advance(boolean searchBases) throws IOException {
+        if (source == null) {
+            return resume() || loadNewerBase();
+        }
+        try {
+            if (applyBatch(source)) {
+                return true;
+            }
+        } catch (ArchiveException unreadable) {
+            if (loadNewerBase()) {
+                return true;
+            }
+            throw unreadable;
+        }
+        return searchBases && loadNewerBase();
+    }
+
+    private boolean resume() throws IOException {
+        Optional<Bookmark> bookmark = Bookmark.read(directory)
+                .filter(saved -> saved.position().index() <= machine.applied().index());
+        if (bookmark.isPresent()) {
+            for (Timeline timeline : archive.timelines()) {
+                if (timeline.id().equals(bookmark.get().timeline())) {
+                    archive.checkKey(timeline);
+                    follow(timeline, bookmark.get().position());
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void follow(Timeline timeline, ExportPosition after) throws IOException {
+        LOG.info("following timeline {} of the archive after revision {}", timeline.id(), after.revision());
+        close();
+        source = new Source(timeline, archive.readLog(timeline, after));
+        savedIndex = after.index();
+    }
+
+    private boolean applyBatch(Source from) throws IOException {
+        long before = from.log().position().index();
+        List<CommittedEntry> batch = new ArrayList<>();
+        long bytes = 0;
+        try {
+            for (int read = 0; read < BATCH_ENTRIES && bytes < BATCH_BYTES; read++) {
+                ArchivedEntry entry = from.log().next();
+                if (entry == null) {
+                    break;
+                }
+                // After a restart, the storage may be ahead of the bookmark.
+                if (entry.position().index() > machine.applied().index()) {
+                    batch.add(entry.raw());
+                    bytes += entry.payloadBytes();
+                }
+            }
+        } finally {
+            // The reader does not return these entries again, even if the next one has failed.
+            if (!batch.isEmpty()) {
+                machine.apply(batch);
+                unsavedBytes += bytes;
+            }
+        }
+        boolean due = unsavedBytes >= SAVE_BYTES || clock.nanoseconds() - savedNanoseconds >= SAVE_NANOSECONDS;
+        if (due && from.log().position().index() > savedIndex) {
+            machine.makeDurable();
+            save(from.timeline(), from.log().position());
+        }
+        return from.log().position().index() > before;
+    }
+
+    private void save(Timeline timeline, ExportPosition position) throws IOException {
+        new Bookmark(timeline.id(), position).write(directory);
+        savedIndex = position.index();
+        savedNanoseconds = clock.nanoseconds();
+        unsavedBytes = 0;
+    }
+
+    private boolean loadNewerBase() throws IOException {
+        Inventory latest = latest();
+        ArchiveObject base = latest.newestBase();
+        Source current = source;
+        if (current != null) {
+            boolean same = latest.timeline().equals(current.timeline());
+            if (same && base.last() <= current.log().position().index()) {
+                return false;
+            }
+            if (hasMoreEntries(current)) {
+                return true;
+            }
+            ExportPosition position = current.log().position();
+            if (base.last() <= position.index() && continuesAfter(latest.timeline(), position)) {
+                follow(latest.timeline(), position);
+                return true;
+            }
+        }
+        requireContinuation(latest.timeline(), base.position());
+        LOG.info(
+                "loading the archive's base snapshot of revision {}",
+                base.position().revision());
+        machine.install(archive, base);
+        follow(latest.timeline(), base.position());
+        save(latest.timeline(), base.position());
+        return true;
+    }
+
+    /** Entries may have been written between the last read and the listing of the bases. */
+    private boolean hasMoreEntries(Source current) throws IOException {
+        try {
+            return applyBatch(current);
+        } catch (ArchiveException unreadable) {
+            LOG.warn("skipping to a newer base snapshot: {}", unreadable.getMessage());
+            return false;
+        }
+    }
+
+    /** A deposed leader may have continued the old timeline beyond the start of the new one. */
+    private boolean continuesAfter(Timeline timeline, ExportPosition position) throws IOException {
+        try (LogReader log = archive.readLog(timeline, position)) {
+            return log.next() != null;
+        } catch (ArchiveException otherHistory) {
+            return false;
+        }
+    }
+
+    private Inventory latest() throws IOException {
+        List<Timeline> all = archive.timelines();
+        List<Inventory> compared = new ArrayList<>();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            if (compared.size() < TIMELINES_COMPARED
+                    || (source != null && source.timeline().equals(all.get(i)))) {
+                Optional.of(archive.inventory(all.get(i)))
+                        .filter(Inventory::isRecoverable)
+                        .ifPresent(compared::add);
+            }
+        }
+        // Not an ArchiveException, because waiting helps if the cluster has only just started.
+        return Inventory.latest(compared)
+                .orElseThrow(
+                        () -> new IOException(
+                                "the archive has no base snapshot yet; check --standby-of, and that the cluster runs with --archive"));
+    }
+
+    private void requireContinuation(Timeline timeline, ExportPosition base) throws ArchiveException {
+        AppliedState applied = machine.applied();
+        Source current = source;
+        boolean continues = base.index() >= applied.index()
+                && base.term() >= applied.term()
+                && (current == null
+                        || (timeline.clusterId() == current.timeline().clusterId()
+                                && base.revision() >= current.log().position().revision()));
+        if (!continues) {
+            throw new ArchiveException("timeline " + timeline.id() + " of the archive does not continue this standby's"
+                    + " data, for example because the cluster was restored; to follow it, stop the standby and delete"
+                    + " its data directory");
+        }
+    }
+
+    /** Closes the segment that is being read. The follower remains usable. */
+    @Override
+    public void close() throws IOException {
+        if (source != null) {
+            source.log().close();
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.kvorum.utl.command;
+
+import io.kvorum.ctl.cli.Action;
+import io.kvorum.ctl.cli.Command;
+import io.kvorum.ctl.cli.CommandLine;
+import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.Flag;
+import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.ctl.session.Progress;
+import io.kvorum.server.offline.MemberFiles;
+import io.kvorum.server.offline.MemberIdentity;
+import io.kvorum.server.offline.Place;
+import io.kvorum.server.offline.StoppedMember;
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.consensus.AppliedState;
+import io.kvorum.spi.consensus.CommittedEntry;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.storage.KeyRange;
+import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.SortedRows;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.state.mvcc.MvccStore;
+import io.kvorum.state.schema.EngineRows;
+import io.kvorum.utl.member.AllRows;
+import io.kvorum.utl.member.NewMember;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/** {@code promote}: creates a new cluster's member from the data of a stopped standby. */
+public final class Promote implements Action {
+    /** More revisions than the old cluster can have issued beyond the standby's; the value that etcd's guide uses. */
+    private static final long FORCED_BUMP = 1_000_000_000;
+
+    /** The command. */
+    public static Command command() {
+        return new Command("promote", "<directory>", "Turns a stopped standby into a one-member cluster")
+                .describe("""
+                        Copies the data of a stopped standby into the data directory of a new cluster's first member. The standby's
+                        directory is not modified. Make sure that the old cluster stays down.
+                          kvorumutl promote standby.etcd --output=promoted.etcd --revision=4711
+                        With --revision, revisions continue and watches resume. With --force, writes may have been lost, so the
+                        revision is increased by one billion and marked as compacted, which makes clients list their keys again.""")
+                .with(NewMember.flags())
+                .with(
+                        Flag.number(
+                                "revision",
+                                "for a planned switch: the old cluster's last revision, which the standby must have"),
+                        Flag.bool("force", "promote although the standby may lack the old cluster's last writes"))
+                .runs(new Work(new Promote()))
+                .ours();
+    }
+
+    @Override
+    public void run(CommandLine line, Invocation invocation) {
+        Failure.require(line.words().size() == 1, "promote expects one argument <directory>");
+        boolean forced = line.isOn("force");
+        Failure.require(
+                forced != line.isGiven("revision"),
+                "specify either --revision with the old cluster's last revision, or --force if that is unknown");
+        long expected = forced ? 0 : Long.parseLong(line.text("revision"));
+        Failure.require(forced || expected > 0, "--revision must be positive");
+        NewMember made = NewMember.of(line, invocation);
+        Path directory = invocation.file(line.words().get(0));
+        MemberFiles files = MemberFiles.ofServer();
+        try (StoppedMember standby =
+                files.open(new Place(directory, null, Work.patience(line)), MemberFiles.Access.READ)) {
+            ReplicatedState state = stateOf(standby, directory);
+            long revision = state.keys().currentRevision();
+            if (revision < expected) {
+                throw new ComponentException(
+                        "the standby is at revision " + revision + ", not " + expected
+                                + "; start it again and wait until it has caught up, or use --force to give up the missing writes");
+            }
+            long bumped = forced ? Math.addExact(revision, FORCED_BUMP) : 0;
+            MemberIdentity member;
+            try (StorageSnapshot rows = standby.storage().snapshot();
+                    Progress progress = new Progress(invocation)) {
+                SortedRows all = new Restore.CountedRows(
+                        new AllRows(rows, EngineRows.keyspaces()), rows.approximateBytes(), progress);
+                member = files.found(
+                        made.settings(),
+                        new PromotedState(all, bumped, state.keys().finishedCompactRevision()));
+            }
+            invocation
+                    .out()
+                    .line("the standby was at revision " + revision + ", last written at "
+                            + Instant.ofEpochMilli(state.wallMilliseconds()))
+                    .line("created " + made.directory() + " for member " + member.memberId() + " of cluster "
+                            + Long.toHexString(member.clusterId()) + " at revision " + Math.max(revision, bumped));
+        }
+    }
+
+    private static ReplicatedState stateOf(StoppedMember standby, Path directory) {
+        if (!standby.identity().consensus().equals("standby")) {
+            throw new ComponentException(directory + " is not the data directory of a standby; to continue with one"
+                    + " member of a cluster, start it with --force-new-cluster");
+        }
+        ReplicatedState state = ReplicatedState.open(standby.storage());
+        if (state.applied().index() == 0) {
+            throw new ComponentException(
+                    "the standby in " + directory + " has no data yet; start it and wait until it is ready");
+        }
+        return state;
+    }
+
+    /**
+     * The standby's rows with the new members.
+     *
+     * @param bumped the new revision, up to which the history is compacted; 0 to keep both
+     */
+    private record PromotedState(SortedRows all, long bumped, long finishedCompaction)
+            implements MemberFiles.FirstState {
+        @Override
+        public SortedRows rows(Membership founders) {
+            return all;
+        }
+
+        @Override
+        public void complete(StorageBackend storage, Membership founders) {
+            // The old members' IDs and alarms mean nothing in the new cluster, which may even reuse a removed ID.
+            WriteBatch batch = new WriteBatch();
+            try (RowCursor rows = storage.scan(EngineRows.CLUSTER, KeyRange.ALL, false, Integer.MAX_VALUE)) {
+                while (rows.next()) {
+                    if (rows.key().get(0) == EngineRows.REMOVED_MEMBER
+                            || rows.key().get(0) == EngineRows.ALARM) {
+                        batch.delete(EngineRows.CLUSTER, Bytes.wrap(rows.key().toByteArray()));
+                    }
+                }
+            }
+            if (bumped > 0) {
+                MvccStore.writeCompaction(batch, bumped, finishedCompaction);
+            }
+            storage.apply(batch);
+            // An entry of its own, so that no exporter takes the new state for the old cluster's last position.
+            ReplicatedState state = ReplicatedState.open(storage);
+            AppliedState last = state.applied();
+            state.apply(List.of(
+                    new CommittedEntry.MembershipChanged(last.index() + 1, last.term() + 1, founders, Bytes.EMPTY)));
+        }
+    }
+}

@@ -131,6 +131,10 @@ public final class ClusterRun {
         return this;
     }
 
+    Recorder recorder() {
+        return recorder;
+    }
+
     FaultPlan plan() {
         return plan;
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -83,6 +84,11 @@ public final class CommittedLog {
     long termAt(long index) {
         Applied known = at(index);
         return known == null ? -1 : known.entry().term();
+    }
+
+    /** The entry at an index; empty if no member has applied one. */
+    public Optional<CommittedEntry> entryAt(long index) {
+        return Optional.ofNullable(at(index)).map(Applied::entry);
     }
 
     private Applied at(long index) {

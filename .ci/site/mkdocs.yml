@@ -49,6 +49,7 @@ nav:
       - data.md
       - recovery.md
       - standby.md
+      - undelete.md
       - kvorumutl.md
       - choosing-parts.md
       - postgresql.md

@@ -22,6 +22,10 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-ctl</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-client</artifactId>
+    </dependency>
     <!-- Only its package "offline" -->
     <dependency>
       <groupId>io.kvorum</groupId>

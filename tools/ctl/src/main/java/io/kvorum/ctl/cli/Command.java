@@ -147,20 +147,21 @@ public final class Command {
     /** The command below this one that a word names: in full, or by a beginning that fits only one (T2). */
     @Nullable
     Command below(String word) {
-        Command found = null;
         for (Command command : commands) {
             if (command.name.equals(word)) {
                 return command;
             }
         }
+        List<Command> fitting = new ArrayList<>();
         for (Command command : commands) {
             if (command.name.startsWith(word)) {
-                if (found != null) {
-                    return null;
-                }
-                found = command;
+                fitting.add(command);
             }
         }
-        return found;
+        if (fitting.size() > 1) {
+            // An added command must not take an abbreviation away from one of etcdctl's.
+            fitting.removeIf(Command::extra);
+        }
+        return fitting.size() == 1 ? fitting.get(0) : null;
     }
 }

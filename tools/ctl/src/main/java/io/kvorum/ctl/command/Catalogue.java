@@ -22,6 +22,7 @@ import io.kvorum.ctl.lease.Lease;
 import io.kvorum.ctl.lease.Lock;
 import io.kvorum.ctl.shell.Shell;
 import io.kvorum.ctl.top.Top;
+import io.kvorum.ctl.undelete.Undelete;
 import io.kvorum.ctl.user.Auth;
 import io.kvorum.ctl.user.Role;
 import io.kvorum.ctl.user.User;
@@ -47,6 +48,7 @@ public final class Catalogue {
                         Lease.command().in(KEYS),
                         Put.command().in(KEYS),
                         Txn.command().in(KEYS),
+                        Undelete.command().in(KEYS),
                         Watch.command().in(KEYS),
                         Administration.alarm().in(CLUSTER),
                         Defrag.command().in(CLUSTER),

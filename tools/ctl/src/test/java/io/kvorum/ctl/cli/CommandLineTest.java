@@ -39,6 +39,12 @@ final class CommandLineTest {
         assertThat(Parser.choose(Catalogue.root(), List.of("e")).word()).isEqualTo("e");
     }
 
+    @Test
+    void t2_anAddedCommandLeavesTheAbbreviationsOfEtcdctlIntact() {
+        assertThat(parse("u list").command().path()).isEqualTo("etcdctl user list");
+        assertThat(parse("un /prod").command().name()).isEqualTo("undelete");
+    }
+
     /** T3: {@code -d} is a flag of all commands. */
     @Test
     void t3_aValueWithADashIsAFlag() {

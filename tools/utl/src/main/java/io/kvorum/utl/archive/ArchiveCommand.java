@@ -21,6 +21,7 @@ public final class ArchiveCommand {
                         Flag.string(OpenArchive.KEY_FILE, "file with the key of an encrypted archive"),
                         Flag.string(OpenArchive.TIMELINE, "use only the timeline with this ID or number"))
                 .has(
+                        ArchiveExtraction.command(ARCHIVE).with(temporary),
                         new Command("list", ARCHIVE, "Lists the timelines and the periods that they can restore")
                                 .runs(OpenArchive.action(ArchiveList::run)),
                         new Command("log", ARCHIVE, "Prints who changed which key, and when")

@@ -1,0 +1,76 @@
+package io.kvorum.ctl.undelete;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.ctl.cli.CommandLine;
+import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.ctl.session.StartedProgram;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Reads an archive through {@code kvorumutl}, because a replay needs the server's classes and JVM options. */
+record ArchiveReader(CommandLine line, Invocation invocation, ByteString prefix, long clusterId, Path directory) {
+    private static final String PROGRAM = "kvorumutl";
+
+    /**
+     * Writes {@link KeyFile#past}.
+     *
+     * @param selection a flag that selects the state, or none for the state before the latest deletion
+     */
+    ArchiveExtract extract(String... selection) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                program(),
+                "archive",
+                "extract",
+                "--prefix-hex=" + HexFormat.of().formatHex(prefix.toByteArray()),
+                "--cluster-id=" + Long.toHexString(clusterId),
+                "--output-dir=" + directory.toAbsolutePath()));
+        command.addAll(List.of(selection));
+        for (String flag : List.of(Undelete.KEY_FILE, Undelete.TIMELINE, Undelete.TEMP_DIR)) {
+            if (line.isGiven(flag)) {
+                command.add("--" + flag + "=" + line.text(flag));
+            }
+        }
+        command.addAll(List.of("--", line.text(Undelete.ARCHIVE)));
+        if (run(command) != 0) {
+            throw new Failure(Failure.ERROR, "cannot read the archive; no key was restored");
+        }
+        return ArchiveExtract.readFrom(directory);
+    }
+
+    private int run(List<String> command) {
+        invocation.out().flush();
+        try {
+            // It shows its progress only if its input is a terminal too.
+            return invocation
+                    .process()
+                    .run(StartedProgram.builder(command, Map.of(), invocation)
+                            .redirectInput(ProcessBuilder.Redirect.INHERIT));
+        } catch (IOException failure) {
+            throw new Failure(
+                    Failure.ERROR,
+                    "--archive needs " + PROGRAM + " beside kvorumctl or on the PATH: " + failure.getMessage());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new Failure(Failure.INTERRUPTED, "");
+        }
+    }
+
+    /** Prefers the program of this installation, whose jars are in {@code lib}. */
+    private static String program() {
+        Path jar = Path.of(URI.create(ArchiveReader.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        Path installed = Objects.requireNonNull(jar.getParent()).resolveSibling("bin/" + PROGRAM);
+        return Files.isExecutable(installed) ? installed.toString() : PROGRAM;
+    }
+}

@@ -1,0 +1,155 @@
+package io.kvorum.ctl.undelete;
+
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.etcdserverpb.ResponseHeader;
+import io.kvorum.ctl.cli.CommandLine;
+import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.ctl.server.ServerFailure;
+import io.kvorum.ctl.session.Progress;
+import io.kvorum.ctl.text.TypedTime;
+import io.kvorum.ctl.undelete.ClusterKeys.History;
+import io.kvorum.ctl.undelete.Deletions.Deletion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Selects a revision, and copies its keys from the cluster's history or the archive to {@link KeyFile#past}. */
+final class PastState {
+    private final ClusterKeys cluster;
+    private final Invocation invocation;
+    private final KeyFile file;
+    private final long currentRevision;
+    private final @Nullable ArchiveReader archive;
+
+    /** The cluster's history may belong to another timeline than the one that the user has named. */
+    private final boolean archiveOnly;
+
+    PastState(ClusterKeys cluster, CommandLine line, Invocation invocation, Path directory) {
+        ResponseHeader header = cluster.header();
+        this.cluster = cluster;
+        this.invocation = invocation;
+        this.file = KeyFile.past(directory);
+        this.currentRevision = header.getRevision();
+        this.archiveOnly = line.isGiven(Undelete.TIMELINE);
+        this.archive = line.isGiven(Undelete.ARCHIVE)
+                ? new ArchiveReader(line, invocation, cluster.prefix().prefix(), header.getClusterId(), directory)
+                : null;
+    }
+
+    /** Like the other two selections, returns the revision. */
+    long atRevision(long revision) throws IOException {
+        if (archiveOnly) {
+            return announce(archive("--timeline is set").extract("--revision=" + revision));
+        }
+        if (revision > currentRevision) {
+            throw new Failure(
+                    Failure.ERROR, "revision " + revision + " is in the future; the cluster is at " + currentRevision);
+        }
+        Files.deleteIfExists(file.path());
+        AtomicLong count = new AtomicLong();
+        try (KeyFile.Writer pairs = file.create();
+                Progress progress = new Progress(invocation)) {
+            cluster.readAt(revision, pair -> {
+                pairs.add(pair);
+                progress.count(count.incrementAndGet(), 0, "keys read");
+            });
+        } catch (ServerFailure failure) {
+            if (!failure.is(ErrorCode.COMPACTED.text())) {
+                throw failure;
+            }
+            Files.delete(file.path());
+            return announce(
+                    archive("revision " + revision + " has been compacted").extract("--revision=" + revision));
+        }
+        print("Source: revision " + revision + " in the cluster's history");
+        return revision;
+    }
+
+    long atTime(TypedTime time) throws IOException {
+        print("Time: " + time);
+        ArchiveExtract extract = archive("the cluster's history has no timestamps")
+                .extract("--at-milliseconds=" + time.instant().toEpochMilli());
+        if (extract.revision() == extract.endRevision() && extract.endRevision() < currentRevision) {
+            print("Warning: the archive ends at this revision, but the cluster is at " + currentRevision
+                    + "; changes up to the requested time may be missing");
+        }
+        return announce(extract);
+    }
+
+    long beforeLatestDeletion() throws IOException {
+        if (archiveOnly) {
+            ArchiveExtract extract = archive("--timeline is set").extract();
+            announce(extract.deletions());
+            return announce(extract);
+        }
+        History history;
+        try (Progress progress = new Progress(invocation)) {
+            progress.waitFor("Searching the history");
+            history = cluster.history(currentRevision);
+        }
+        Deletions recent = history.deletions();
+        long compacted = history.compactRevision();
+        if (compacted == 0 || (archive == null && !recent.isEmpty())) {
+            return atRevision(announce(recent));
+        }
+        // Even if the history has a deletion, the accident may be an earlier and larger one.
+        ArchiveExtract extract = archive(
+                        "no key with this prefix was deleted since the compaction at revision " + compacted)
+                .extract();
+        if (recent.isEmpty() && extract.endRevision() < compacted) {
+            throw new Failure(
+                    Failure.ERROR,
+                    "the latest deletion is unknown, because the archive ends at revision " + extract.endRevision()
+                            + " and the history is compacted up to " + compacted + "; specify --at or --revision");
+        }
+        long revision = announce(extract.deletions().followedBy(recent));
+        return recent.isEmpty() ? announce(extract) : atRevision(revision);
+    }
+
+    private ArchiveReader archive(String reason) {
+        if (archive == null) {
+            throw new Failure(Failure.ERROR, reason + "; add --archive=URL to read the archive");
+        }
+        return archive;
+    }
+
+    /** Returns the revision before the latest deletion. */
+    private long announce(Deletions deletions) {
+        if (deletions.isEmpty()) {
+            throw new Failure(
+                    Failure.ERROR,
+                    "found no deletion of a key with this prefix; check the prefix, or specify --at or --revision");
+        }
+        print("Latest deletion: " + describe(deletions.latest()));
+        Deletion largest = deletions.largest();
+        if (largest.keys() > deletions.latest().keys()) {
+            print("Larger deletion: " + describe(largest) + "; to undo that one, use --revision="
+                    + (largest.revision() - 1));
+        }
+        return deletions.latest().revision() - 1;
+    }
+
+    private long announce(ArchiveExtract extract) {
+        print("Source: revision " + extract.revision() + " in the archive" + at(extract.milliseconds()));
+        return extract.revision();
+    }
+
+    private static String describe(Deletion deletion) {
+        return Plan.keys(deletion.keys()) + " in revision " + deletion.revision() + at(deletion.milliseconds());
+    }
+
+    private static String at(long milliseconds) {
+        return milliseconds == 0
+                ? ""
+                : ", at " + new TypedTime(Instant.ofEpochMilli(milliseconds).atZone(ZoneId.systemDefault()), false);
+    }
+
+    private void print(String text) {
+        invocation.out().line(text).flush();
+    }
+}

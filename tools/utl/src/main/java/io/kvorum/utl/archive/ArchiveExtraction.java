@@ -1,0 +1,143 @@
+package io.kvorum.utl.archive;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.archive.format.ArchiveObject;
+import io.kvorum.archive.format.Inventory;
+import io.kvorum.archive.recovery.Replay;
+import io.kvorum.archive.recovery.Target;
+import io.kvorum.client.keys.KeyPrefix;
+import io.kvorum.ctl.cli.Command;
+import io.kvorum.ctl.cli.CommandLine;
+import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.Flag;
+import io.kvorum.ctl.undelete.ArchiveExtract;
+import io.kvorum.ctl.undelete.Deletions;
+import io.kvorum.ctl.undelete.KeyFile;
+import io.kvorum.spi.export.ExportPosition;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.state.mvcc.ReadView;
+import io.kvorum.state.mvcc.key.KeyInterval;
+import io.kvorum.utl.command.Work;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+
+/** {@code archive extract}, which {@code kvorumctl undelete} runs. */
+final class ArchiveExtraction {
+    private static final String PREFIX = "prefix-hex";
+    private static final String CLUSTER = "cluster-id";
+    private static final String OUTPUT = "output-dir";
+    private static final String AT = "at-milliseconds";
+    private static final String REVISION = "revision";
+
+    /** Small, because each value may have megabytes. */
+    private static final int PAGE_KEYS = 16;
+
+    private final OpenArchive archive;
+    private final KeyPrefix prefix;
+    private final Path output;
+    private Deletions deletions = Deletions.NONE;
+
+    static Command command(String arguments) {
+        return new Command("extract", arguments, "Extracts the keys under a prefix for the client's undelete command")
+                .describe("""
+                        Extracts the keys under a prefix, by default as they were before the latest deletion.
+                        The client's undelete command runs it. Its flags and output are not a stable interface.""")
+                .with(
+                        Flag.string(PREFIX, "key prefix, in hexadecimal"),
+                        Flag.string(CLUSTER, "ID of a cluster that must have written to the archive, in hexadecimal"),
+                        Flag.string(OUTPUT, "empty directory for the output"),
+                        Flag.number(AT, "extract the keys of this time, in milliseconds since 1970"),
+                        Flag.number(REVISION, "extract the keys of this revision"))
+                .runs(OpenArchive.action(archive -> new ArchiveExtraction(archive).run()));
+    }
+
+    private ArchiveExtraction(OpenArchive archive) {
+        CommandLine line = archive.line();
+        Work.requireFlags(line, archive.invocation(), CLUSTER, OUTPUT);
+        this.archive = archive;
+        this.output = archive.invocation().file(line.text(OUTPUT));
+        try {
+            this.prefix = new KeyPrefix(ByteString.copyFrom(HexFormat.of().parseHex(line.text(PREFIX))));
+        } catch (IllegalArgumentException invalid) {
+            throw Failure.badArguments("--" + PREFIX + " must be pairs of hexadecimal digits");
+        }
+    }
+
+    private void run() throws IOException {
+        CommandLine line = archive.line();
+        List<String> clusters = archive.all().stream()
+                .map(each -> Long.toHexString(each.timeline().clusterId()))
+                .distinct()
+                .toList();
+        if (!clusters.contains(line.text(CLUSTER))) {
+            throw new Failure(
+                    Failure.ERROR,
+                    "the archive belongs to cluster " + String.join(", ", clusters) + ", not to " + line.text(CLUSTER)
+                            + "; check --archive and --endpoints");
+        }
+        Target target = line.isGiven(REVISION)
+                ? Target.revision(line.number(REVISION))
+                : line.isGiven(AT) ? Target.time(Instant.ofEpochMilli(line.number(AT))) : Target.LATEST;
+        Inventory timeline = target.select(archive.selected());
+        Workspace.run(archive, state -> {
+            if (!target.equals(Target.LATEST)) {
+                extract(timeline, target, state);
+            } else if (findDeletions(timeline, state)) {
+                extract(timeline, Target.revision(deletions.latest().revision() - 1), state);
+            } else {
+                new ArchiveExtract(0, 0, timeline.newest().revision(), deletions).writeTo(output);
+            }
+        });
+    }
+
+    /** Searches backwards from base to base, because the deletion is usually recent. */
+    private boolean findDeletions(Inventory timeline, ReplicatedState state) throws IOException {
+        List<ArchiveObject> bases = timeline.bases();
+        for (int i = bases.size() - 1; i >= 0 && deletions.isEmpty(); i--) {
+            try (ReplayProgress progress = new ReplayProgress(archive.invocation(), (entry, change) -> {
+                if (change.isDeletion() && change.key().startsWith(prefix.prefix())) {
+                    deletions = deletions.plusKey(
+                            entry.position().revision(), entry.position().wallMilliseconds());
+                }
+            })) {
+                Replay replay = new Replay(archive.archive(), timeline, state, progress);
+                replay.load(bases.get(i));
+                replay.advanceToNextBase(Target.LATEST);
+            }
+        }
+        return !deletions.isEmpty();
+    }
+
+    private void extract(Inventory timeline, Target target, ReplicatedState state) throws IOException {
+        ExportPosition reached;
+        try (ReplayProgress progress = new ReplayProgress(archive.invocation())) {
+            reached = new Replay(archive.archive(), timeline, state, progress).restore(target);
+        }
+        try (KeyFile.Writer out = KeyFile.past(output).create()) {
+            write(state.keys().view(), out);
+        }
+        new ArchiveExtract(
+                        reached.revision(),
+                        reached.wallMilliseconds(),
+                        timeline.newest().revision(),
+                        deletions)
+                .writeTo(output);
+    }
+
+    private void write(ReadView view, KeyFile.Writer out) throws IOException {
+        KeyInterval rest = KeyInterval.of(prefix.start(), prefix.end());
+        List<ByteString> rows;
+        do {
+            rows = view.rows(view.first(rest, 0, PAGE_KEYS));
+            for (ByteString row : rows) {
+                KeyValue pair = KeyValue.parseFrom(row);
+                out.add(pair);
+                rest = rest.after(pair.getKey());
+            }
+        } while (rows.size() == PAGE_KEYS);
+    }
+}

@@ -36,8 +36,8 @@ final class PageCommandsTest {
                     .split(" "));
 
     /** The tool, its command and what may be a subcommand, with flags between them. */
-    private static final Pattern USE =
-            Pattern.compile("\\b(etcdctl|etcdutl|kvorumctl)(?:\\s+--?[\\w-]+(?:=\\S+)?)*\\s+([a-z][a-z-]*)"
+    private static final Pattern USE = Pattern.compile(
+            "\\b(etcdctl|etcdutl|kvorumctl)(?:\\s+--?[\\w-]+(?:=(?>\"[^\"]*\"|\\S+))?)*\\s+([a-z][a-z-]*)"
                     + "(?:(?:\\s+--[\\w-]+\\S*)*\\s+([a-z][a-z-]*))?");
 
     @Test

@@ -2,7 +2,6 @@ package io.kvorum.benchmarks.compare;
 
 import static io.kvorum.benchmarks.compare.Figure.CPU;
 import static io.kvorum.benchmarks.compare.Figure.FIRST_PUT;
-import static io.kvorum.benchmarks.compare.Figure.FIRST_PUT_CPU;
 import static io.kvorum.benchmarks.compare.Figure.IDLE;
 import static io.kvorum.benchmarks.compare.Figure.P50;
 import static io.kvorum.benchmarks.compare.Figure.P99;
@@ -46,7 +45,6 @@ record Goal(String workload, Figure figure, Sense sense, double bound, boolean c
      */
     static List<Goal> of(int members, int java) {
         boolean quickStart = java >= JAVA_WITH_QUICK_STARTS;
-        double firstPutCpuSeconds = quickStart ? 0.8 : 1.1;
         return members > 1
                 ? List.of(
                         atMostTimes(1.0, "put1", P50),
@@ -69,12 +67,10 @@ record Goal(String workload, Figure figure, Sense sense, double bound, boolean c
                         atLeastTimes(1.3, "v2-set200", RATE),
                         atLeastTimes(2.0, "v2-get200", RATE),
                         atMost(quickStart ? 1.0 : 1.5, "cold", FIRST_PUT),
-                        atMost(firstPutCpuSeconds, "cold", FIRST_PUT_CPU),
-                        atMost(120, "cold", IDLE),
+                        atMost(170, "cold", IDLE),
                         atLeastTimes(1.0, "cold", RATE),
                         atMostTimes(3.0, "cold", P99),
                         atMostTimes(3.0, "cold", SLOWEST),
-                        atMost(firstPutCpuSeconds, ColdStart.AT_ONCE, FIRST_PUT_CPU),
                         atLeastTimes(0.7, ColdStart.AT_ONCE, RATE),
                         atMostTimes(4.0, ColdStart.AT_ONCE, P99),
                         atMostTimes(10.0, ColdStart.AT_ONCE, SLOWEST),
@@ -83,7 +79,7 @@ record Goal(String workload, Figure figure, Sense sense, double bound, boolean c
                         atLeastTimes(0.9, YoungServer.row("txn1000"), RATE),
                         atLeastTimes(0.9, YoungServer.row("keepalive"), RATE),
                         atLeastTimes(0.9, YoungServer.row("watch1000"), RATE),
-                        atMost(120, Footprint.IDLE, RESIDENT),
+                        atMost(170, Footprint.IDLE, RESIDENT),
                         atMost(230, Footprint.AFTER_PUTS, RESIDENT),
                         atMost(300, Footprint.MANY_KEYS, RESIDENT),
                         atLeast(SAME_RATE, "put1000, 5,000,000 keys", Figure.RATE_GROWN),

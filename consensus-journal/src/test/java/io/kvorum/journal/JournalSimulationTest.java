@@ -7,11 +7,13 @@ import io.kvorum.simulation.ClusterRun;
 import io.kvorum.simulation.Coverage;
 import io.kvorum.simulation.SimulationSettings;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole clusters with their clients, in one thread, on a database that fails in all ways that it has. */
+@Tag("slow")
 final class JournalSimulationTest {
     private static final long BASE_SEED = Long.getLong("kvorum.sim.base", 20_261_223);
     /** How many times as many seeds as usual. */

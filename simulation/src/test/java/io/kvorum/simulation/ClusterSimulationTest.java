@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +127,7 @@ class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailureIsMadeSmall() {
         SimulationSettings settings = PlantedBugs.bug(
                         "entries are acknowledged before they are durable",

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A slow and failing exporter in clusters under every fault gets all entries in order, or is told of the gap. */
+@Tag("slow")
 class ExporterSimulationTest {
     private static final long SEEDS = 12 * Long.getLong("kvorum.sim.times", 1);
     private static final SimulationSettings FAULTS = SimulationSettings.of(3, DefaultParts.raft());

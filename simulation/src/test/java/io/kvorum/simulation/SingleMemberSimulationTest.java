@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A whole member, its clients and its watchers, in one thread, with crashes wherever they hurt. */
@@ -12,6 +13,7 @@ class SingleMemberSimulationTest {
     private static final long BASE_SEED = Long.getLong("kvorum.sim.base", 20_261_121);
 
     @Test
+    @Tag("slow")
     void nothingAcknowledgedIsLostOverManyCrashes() {
         long crashes = 0;
         long observations = 0;

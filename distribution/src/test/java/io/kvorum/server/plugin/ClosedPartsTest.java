@@ -57,7 +57,9 @@ final class ClosedPartsTest {
                 }
                 closeRepeatedly(transport);
                 for (Object shared : context.instances().values()) {
-                    closeRepeatedly((AutoCloseable) shared);
+                    if (shared instanceof AutoCloseable closeable) {
+                        closeRepeatedly(closeable);
+                    }
                 }
             }
         }

@@ -2,9 +2,11 @@ package io.kvorum.server.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +78,10 @@ public final class PackagedServer {
 
     /** If that does not work, starts take longer; a test of its own asks whether it does. */
     private static void prepare(Path launcher) {
-        try {
+        // Only one of the test JVMs builds the cache; the others wait for it.
+        try (FileChannel lock = FileChannel.open(
+                HOME.resolveSibling("prepare.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            lock.lock();
             ProcessBuilder builder = new ProcessBuilder(List.of(launcher.toString(), "prepare"))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD);

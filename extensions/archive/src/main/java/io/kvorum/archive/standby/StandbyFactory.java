@@ -35,6 +35,10 @@ public final class StandbyFactory implements ConsensusFactory, OptionalComponent
             .withCheck(value -> value.toMillis() > 0, "must be at least 1ms")
             .withPlainName();
 
+    /** The server's own setting, because the archive's store may be a plug-in. */
+    private static final ConfigKey<String> PLUGIN_DIR =
+            ConfigKey.text("plugin-dir", "", "Plug-in directory").withPlainName();
+
     @Override
     public String name() {
         return "standby";
@@ -42,7 +46,7 @@ public final class StandbyFactory implements ConsensusFactory, OptionalComponent
 
     @Override
     public List<ConfigKey<?>> configKeys() {
-        return List.of(LOCATION, KEY_FILE, INTERVAL);
+        return List.of(LOCATION, KEY_FILE, INTERVAL, PLUGIN_DIR);
     }
 
     @Override
@@ -71,7 +75,10 @@ public final class StandbyFactory implements ConsensusFactory, OptionalComponent
         }
         String keyFile = config.get(KEY_FILE);
         ArchiveKey key = keyFile.isEmpty() ? null : ArchiveKey.read(Path.of(keyFile));
-        Archive archive = new Archive(ObjectStores.open(config.get(LOCATION), Optional.empty()), key);
+        Optional<Path> plugins = Optional.of(config.get(PLUGIN_DIR))
+                .filter(directory -> !directory.isEmpty())
+                .map(Path::of);
+        Archive archive = new Archive(ObjectStores.open(config.get(LOCATION), plugins), key);
         return new Standby(archive, context, config.get(INTERVAL));
     }
 }

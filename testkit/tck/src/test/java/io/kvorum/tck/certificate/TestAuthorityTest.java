@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class TestAuthorityTest {
     /** Members that a test starts at once get their certificates at once. */
     @Test
+    @Tag("slow")
     void certificatesThatAreIssuedAtOnceAreAllSigned() {
         TestAuthority authority = new TestAuthority("authority");
         PublicKey key = authority.own().certificate().getPublicKey();

@@ -11,9 +11,11 @@ import io.kvorum.tck.ThreadedRuntime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** For each rule of client transports: a part that breaks it fails the rule's test. */
+@Tag("slow")
 class WrongClientTransportTest {
     abstract static class Wrong extends InProcessContractTest {
         private final ClientFlaw flaw;

@@ -177,12 +177,13 @@ final class ClientLimitsTest {
     @ParameterizedTest
     @EnumSource
     void aClientThatReadsNoRejectionsIsDisconnectedBeforeTheyFillTheMemory(Stack stack) throws Exception {
-        String unknown = "/x/" + "x".repeat(3_000);
+        // A rejection quotes the path, which fills the socket sooner. With grpc-java, most rejections do not.
+        String unknown = "/x/" + "x".repeat(stack == Stack.GRPC_JAVA ? 1 : 3_000);
         try (TestNode node = stack.serve();
                 FrameClient client = new FrameClient(node.socket())) {
             assertThatIOException().isThrownBy(() -> {
                 for (int stream = 1; stream < 2_000_000; stream += 2) {
-                    client.call(stream, unknown, new byte[1_000]).flush();
+                    client.call(stream, unknown, new byte[10]).flush();
                 }
             });
         }

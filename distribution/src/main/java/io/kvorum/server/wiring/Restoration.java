@@ -178,6 +178,11 @@ public final class Restoration {
         public LoadedRows load(SortedRows rows) {
             return super.load(new WantedRows(rows, member));
         }
+
+        @Override
+        public void replaceAll(SortedRows rows) {
+            super.replaceAll(new WantedRows(rows, member));
+        }
     }
 
     /** What a member has that lives for a moment, besides what every one has. */

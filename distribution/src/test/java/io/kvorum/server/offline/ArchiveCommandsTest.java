@@ -121,6 +121,16 @@ final class ArchiveCommandsTest {
         });
     }
 
+    /** The hardest case to tell from a restart: the same cluster ID, index, term and revision. */
+    @Test
+    void aRestoreOfTheLatestStateWithoutABumpStartsANewTimelineToo() throws IOException {
+        copyArchive();
+        assertThat(succeed("restore archive --bump-revision=0 --data-dir=new --wal=file"))
+                .contains("restored revision 5 at ")
+                .doesNotContain("the cluster ID has changed");
+        serve(home, "new", endpoint -> awaitTimelines(home, 2));
+    }
+
     @Test
     void aSnapshotFileHasTheSelectedRevision() throws IOException {
         copyArchive();

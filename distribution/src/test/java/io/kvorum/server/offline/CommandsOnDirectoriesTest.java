@@ -12,6 +12,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.tck.DirectoryCopy;
+import io.kvorum.utl.member.NoRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -220,6 +221,25 @@ final class CommandsOnDirectoriesTest {
                 }))
                 .isInstanceOf(EndedEarlyException.class)
                 .hasMessage("interrupted; the partial output was removed");
+        assertThat(made).doesNotExist();
+    }
+
+    @Test
+    void anEndlessReplayCanBeInterrupted() {
+        Path made = directory.resolve("new");
+        assertThatThrownBy(() -> MemberFiles.ofServer().rehearse(List.of("--data-dir=" + made), new FirstState() {
+                    @Override
+                    public SortedRows rows(Membership founders) {
+                        return new NoRows();
+                    }
+
+                    @Override
+                    public void complete(StorageBackend storage, Membership founders) {
+                        Signal.raise(new Signal("TERM"));
+                        storage.replaceAll(new EndlessRows());
+                    }
+                }))
+                .isInstanceOf(EndedEarlyException.class);
         assertThat(made).doesNotExist();
     }
 

@@ -25,6 +25,7 @@ enum Figure {
     LONGEST_GAP("longest time without an answer ms", 0),
     RESTART("restart of a member s", 1),
     RECOVERY("back after kill -9 s", 1),
+    LOST("commits lost ms", 0),
     CPU("CPU µs/op", 1),
     RESIDENT("resident MiB", 0),
     ANONYMOUS("of it anonymous MiB", 0),

@@ -47,6 +47,7 @@ interface Trial {
                 new Footprint(),
                 new RollingRestart(warmup, 3),
                 new Waiters(10_000),
+                new ArchiveLoss(keys, warmup),
                 new KeyHash(1_000_000),
                 new FullStore(FullStore.Work.SNAPSHOT, 1024, 10),
                 new FullStore(FullStore.Work.DEFRAGMENTATION, 1024, 10));

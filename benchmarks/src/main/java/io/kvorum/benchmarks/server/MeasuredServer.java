@@ -125,6 +125,11 @@ public final class MeasuredServer implements AutoCloseable {
         }
     }
 
+    /** Contains the members' directories, and is deleted with them. */
+    public Path directory() {
+        return directory;
+    }
+
     /** What the files of all members take on the disk. */
     public long diskBytes() {
         return DiskUsage.bytes(directory);

@@ -1,0 +1,78 @@
+package io.kvorum.benchmarks.compare;
+
+import io.kvorum.archive.format.Archive;
+import io.kvorum.archive.recovery.Target;
+import io.kvorum.archive.store.ObjectStore;
+import io.kvorum.archive.store.ObjectStores;
+import io.kvorum.benchmarks.load.Driver;
+import io.kvorum.benchmarks.load.LoadConnections;
+import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.server.MeasuredMember;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Kills all members under full load, and reports how old the last archived put was then. That is an upper bound of the loss, because a put
+ * carries the time at which it was received, not committed. Kvorum only.
+ */
+record ArchiveLoss(long keys, double warmupSeconds) implements Trial {
+    @Override
+    public String name() {
+        return "archive-loss";
+    }
+
+    @Override
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+        List<String> words = new ArrayList<>(command.words());
+        words.add("--archive={dir}/../archive");
+        try (MeasuredServer server = new ServerCommand(
+                        command.name(), command.members(), words, command.environment(), command.root())
+                .start()) {
+            long killedMilliseconds = killUnderLoad(server);
+            for (MeasuredMember member : server.members()) {
+                member.awaitEnd();
+            }
+            return List.of(
+                    new Result(name(), Map.of(Figure.LOST, (double) (killedMilliseconds - archivedUntil(server)))));
+        }
+    }
+
+    private long killUnderLoad(MeasuredServer server) throws InterruptedException {
+        Workload puts = Workload.puts(1000, 100, keys);
+        try (LoadConnections connections = server.connect(puts.connections())) {
+            // The random part keeps the kill from always having the same distance to the last write.
+            long delay =
+                    (long) (warmupSeconds * 1000) + ThreadLocalRandom.current().nextLong(1000);
+            CompletableFuture<Long> killed = CompletableFuture.supplyAsync(
+                    () -> {
+                        server.members().forEach(MeasuredMember::kill);
+                        return System.currentTimeMillis();
+                    },
+                    CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS));
+            new Driver(connections, List.of()).closedLoop(puts, call -> !killed.isDone());
+            return killed.join();
+        }
+    }
+
+    private static long archivedUntil(MeasuredServer server) {
+        try (ObjectStore store =
+                ObjectStores.open(server.directory().resolve("archive").toString(), Optional.empty())) {
+            return Target.LATEST
+                    .select(new Archive(store, null).inventories())
+                    .end()
+                    .wallMilliseconds();
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot read the archive of " + server.name(), failure);
+        }
+    }
+}

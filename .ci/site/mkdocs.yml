@@ -48,6 +48,7 @@ nav:
       - rate-limits.md
       - data.md
       - recovery.md
+      - archive.md
       - standby.md
       - undelete.md
       - kvorumutl.md

@@ -128,3 +128,34 @@ tests:
         exp_samples:
           - labels: ALERTS{alertname="KvorumWatchersBehind", alertstate="firing", severity="warning", instance="ill"}
             value: 1
+
+  - name: archive
+    interval: 1m
+    input_series:
+      - series: kvorum_exporter_lag_seconds{exporter="archive", instance="ill"}
+        values: 0+60x60
+      - series: kvorum_exporter_lag_seconds{exporter="archive", instance="follower"}
+        values: 0+60x60
+      - series: kvorum_exporter_lag_seconds{exporter="archive", instance="well"}
+        values: 0.3 45 0.3x58
+      - series: etcd_server_is_leader{instance="ill"}
+        values: 1x60
+      - series: etcd_server_is_leader{instance="follower"}
+        values: 0x60
+      - series: etcd_server_is_leader{instance="well"}
+        values: 1x60
+      - series: kvorum_archive_maintenance_failures_total{instance="ill"}
+        values: 0+1x60
+      - series: kvorum_archive_maintenance_failures_total{instance="well"}
+        values: 0x20 1x39
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 2m
+        exp_samples:
+          - labels: ALERTS{alertname="KvorumArchiveLag", alertstate="firing", severity="critical", exporter="archive", instance="ill"}
+            value: 1
+      - expr: ALERTS{alertname="KvorumArchiveMaintenanceFails", alertstate="firing"}
+        eval_time: 55m
+        exp_samples:
+          - labels: ALERTS{alertname="KvorumArchiveMaintenanceFails", alertstate="firing", severity="warning", instance="ill"}
+            value: 1

@@ -84,3 +84,26 @@ groups:
           description: >-
             Slow watchers read past events from the storage. Find the clients that do not consume their events fast enough,
             or have them watch fewer keys. A compaction cancels watchers that still need the compacted revisions.
+
+      - alert: KvorumArchiveLag
+        # Only the leader writes the archive. Without the second condition, every member would raise the alert.
+        expr: kvorum_exporter_lag_seconds{exporter="archive"} > 30 and on (job, instance) etcd_server_is_leader == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The continuous backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind.
+          description: >-
+            Changes since then are lost if the cluster is destroyed. The member's log says why the exporter "archive" fails.
+            Check that the location in --archive is reachable and writable, and has free space.
+
+      - alert: KvorumArchiveMaintenanceFails
+        expr: increase(kvorum_archive_maintenance_failures_total[10m]) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} cannot store base snapshots, merge segments or delete old objects in the archive.'
+          description: >-
+            The archive grows, and a restore takes longer. The member's log names the error. Check the permissions and the free
+            space of the location in --archive, and run kvorumutl archive verify.

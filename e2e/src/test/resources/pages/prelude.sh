@@ -18,6 +18,13 @@ backup() {
   echo backup.db
 }
 
+# Waits until the archive has the server's revision.
+archived() {
+  local revision
+  revision=$(kvorumctl get none -w fields | sed -n 's/^"Revision" : //p')
+  until kvorumutl archive list archive 2>/dev/null | grep "to revision $revision," >/dev/null; do sleep 0.1; done
+}
+
 # Starts a server and waits until it serves; $! is its process then.
 in_background() {
   mkfifo said

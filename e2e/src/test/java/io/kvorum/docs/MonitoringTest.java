@@ -27,7 +27,13 @@ final class MonitoringTest {
     void everySeriesInAlertsDashboardAndPageIsExposed() {
         Set<String> exposed;
         try (EmbeddedServers servers = new EmbeddedServers()) {
-            String endpoint = servers.durable(directory.resolve("data")).clientEndpoint();
+            String endpoint = servers.durable(
+                            directory.resolve("data"),
+                            "archive",
+                            directory.resolve("archive").toString(),
+                            "rate-limits",
+                            "writes=100/s")
+                    .clientEndpoint();
             exposed = names(EXPOSED, Http.get(endpoint + "/metrics").body());
             // People call a histogram by its name, programs by that of its series.
             exposed.addAll(exposed.stream()

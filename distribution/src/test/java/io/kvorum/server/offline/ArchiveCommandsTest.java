@@ -121,7 +121,7 @@ final class ArchiveCommandsTest {
         });
     }
 
-    /** The hardest case to tell from a restart: the same cluster ID, index, term and revision. */
+    /** It has the same cluster ID and revision as a restarted member. */
     @Test
     void aRestoreOfTheLatestStateWithoutABumpStartsANewTimelineToo() throws IOException {
         copyArchive();

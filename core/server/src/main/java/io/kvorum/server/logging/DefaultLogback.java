@@ -9,7 +9,8 @@ import org.slf4j.ILoggerFactory;
 
 /** Logback without a configuration prints every debug message, which for a member's libraries is thousands of lines. */
 final class DefaultLogback {
-    private static final List<String> LIBRARIES = List.of("io.kvorum", "io.netty", "io.grpc", "net.openhft");
+    private static final List<String> LIBRARIES =
+            List.of("io.kvorum", "io.netty", "io.grpc", "net.openhft", "software.amazon.awssdk");
 
     private DefaultLogback() {}
 

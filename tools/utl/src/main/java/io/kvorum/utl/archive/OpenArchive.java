@@ -12,6 +12,7 @@ import io.kvorum.ctl.cli.CommandLine;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.text.TypedTime;
+import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.utl.command.Work;
 import java.io.IOException;
@@ -44,6 +45,9 @@ record OpenArchive(Archive archive, List<Inventory> all, CommandLine line, Invoc
             String location =
                     ObjectStores.isUrl(typed) ? typed : invocation.file(typed).toString();
             ArchiveKey key = line.isGiven(KEY_FILE) ? ArchiveKey.read(invocation.file(line.text(KEY_FILE))) : null;
+            // Configures logging. Otherwise a store's libraries would print debug messages, which may contain
+            // credentials.
+            MemberFiles.ofServer();
             try (ObjectStore store = ObjectStores.open(location, pluginDirectory(invocation))) {
                 Archive archive = new Archive(store, key);
                 List<Inventory> all = archive.inventories();

@@ -52,6 +52,7 @@
     <module>extensions/rate-limit</module>
     <module>extensions/token-login</module>
     <module>extensions/archive</module>
+    <module>extensions/archive-s3</module>
     <module>extensions/console</module>
     <module>extensions/spring-integration</module>
 
@@ -157,6 +158,9 @@
 
     <!-- storage-rocksdb, which is not in the archive -->
     <rocksdb.version>11.8.1</rocksdb.version>
+
+    <!-- archive-s3, an optional plug-in -->
+    <aws-sdk.version>2.59.7</aws-sdk.version>
 
     <!-- spring-integration: the oldest supported line. Classes compiled against the generic LockRegistry of 7 would break reflection on 6 -->
     <spring-integration.version>6.5.10</spring-integration.version>
@@ -313,6 +317,11 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-archive</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-archive-s3</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -538,6 +547,42 @@
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
+      </dependency>
+      <!-- The AWS SDK, on the JDK's HTTP client instead of Apache's and Netty -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.checkerframework</groupId>

@@ -49,6 +49,7 @@ nav:
       - data.md
       - recovery.md
       - archive.md
+      - archive-s3.md
       - standby.md
       - undelete.md
       - kvorumutl.md

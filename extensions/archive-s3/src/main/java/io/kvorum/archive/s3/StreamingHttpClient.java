@@ -1,0 +1,53 @@
+package io.kvorum.archive.s3;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+
+/** The SDK's client on {@link HttpURLConnection}, in streaming mode. By default the JDK would copy each part into a growing buffer. */
+final class StreamingHttpClient implements SdkHttpClient {
+    private final SSLSocketFactory tlsSockets = new AbortableTlsSockets(); // Connections are pooled per instance
+    private final Duration timeout;
+
+    StreamingHttpClient(Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+        long bytes = request.httpRequest()
+                .firstMatchingHeader("Content-Length")
+                .map(Long::parseLong)
+                .orElse(0L);
+        return UrlConnectionHttpClient.create(uri -> open(uri, bytes)).prepareRequest(request);
+    }
+
+    private HttpURLConnection open(URI uri, long bytes) {
+        try {
+            HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+            connection.setConnectTimeout((int) timeout.toMillis());
+            connection.setReadTimeout((int) timeout.toMillis());
+            if (connection instanceof HttpsURLConnection secure) {
+                secure.setSSLSocketFactory(tlsSockets);
+            }
+            if (bytes > 0) {
+                connection.setFixedLengthStreamingMode(bytes);
+            }
+            return connection;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** The JDK owns the connection pool. */
+    @Override
+    public void close() {}
+}

@@ -68,6 +68,9 @@ instead. A rule of the operator replaces this one.
 {{- end }}
 - --peer-skip-client-san-verification=true
 {{- end }}
+{{- if (.Values.archive | default dict).url }}
+{{ include "kvorum.archive.arguments" .Values.archive }}
+{{- end }}
 {{- with .Values.arguments }}
 {{ toYaml . }}
 {{- end }}

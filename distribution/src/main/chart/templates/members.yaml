@@ -1,7 +1,19 @@
 {{- if and .Values.tls.clientCertificates (ne (toString .Values.tls.clientCertificates) "false") (not .Values.tls.secret) }}
 {{- fail "tls.clientCertificates requires tls.secret: without it the members would serve plain HTTP to any client" }}
 {{- end }}
-{{- $guards := and .Values.restore.volume (ne (toString .Values.initialClusterState) "existing") }}
+{{- $archive := .Values.archive | default dict }}
+{{- $source := .Values.restore.archive | default dict }}
+{{- include "kvorum.archive.check" (list "archive" $archive) }}
+{{- include "kvorum.archive.check" (list "restore.archive" $source) }}
+{{- if and $source.url .Values.restore.volume }}
+{{- fail "set either restore.volume or restore.archive.url, not both" }}
+{{- end }}
+{{- if and $source.url (not (int64 $source.revision)) }}
+{{- fail "restore.archive.revision is required, so that all members restore the same state; 'kvorumutl archive list' shows the revisions" }}
+{{- end }}
+{{- /* A pod that lists the same claim in two volumes may never start. */}}
+{{- $sharesClaim := eq (toString $source.claimName) (toString $archive.claimName) }}
+{{- $guards := and (or .Values.restore.volume $source.url) (ne (toString .Values.initialClusterState) "existing") }}
 {{- $restores := and $guards .Release.IsInstall }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -22,6 +34,9 @@ spec:
       labels:
         {{- include "kvorum.labels" . | nindent 8 }}
     spec:
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ . | quote }}
+      {{- end }}
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
       securityContext:
@@ -69,30 +84,57 @@ spec:
               shift
               /opt/kvorum/bin/kvorum await-founders "$@" --data-dir=/var/lib/kvorum/restored
               rm -rf /var/lib/kvorum/restored
+              {{- if $source.url }}
+              rm -rf /var/lib/kvorum/replay
+              mkdir /var/lib/kvorum/replay
+              /opt/kvorum/bin/kvorumutl archive restore {{- include "kvorum.archive.source" $source }} --snapshot-file="$snapshot"
+              {{- end }}
               /opt/kvorum/bin/kvorum restore "$snapshot" "$@" --data-dir=/var/lib/kvorum/restored
+              {{- if $source.url }}
+              rm -rf /var/lib/kvorum/replay
+              {{- end }}
               mv /var/lib/kvorum/restored /var/lib/kvorum/data
             - restore
+            {{- if $source.url }}
+            # An archive is first replayed into a snapshot, so that "kvorum restore" applies all of the member's flags.
+            - /var/lib/kvorum/replay/snapshot.db
+            {{- else }}
             - /restore/{{ .Values.restore.file }}
+            {{- end }}
             {{- include "kvorum.arguments" . | nindent 12 }}
             {{- else }}
             # Starting empty would hide that the snapshot was not restored.
             - |
               [ -d /var/lib/kvorum/data ] && exit
-              echo "This member has no data, and restore.volume applies only to helm install." >&2
+              echo "This member has no data, and {{ if $source.url }}restore.archive{{ else }}restore.volume{{ end }} applies only to helm install." >&2
               echo "To join the running cluster, run kvorumctl member add and set initialClusterState=existing." >&2
-              echo "To restore the snapshot, uninstall the release, delete its volume claims and install it again." >&2
+              echo "To restore the {{ if $source.url }}archive{{ else }}snapshot{{ end }}, uninstall the release, delete its volume claims and install it again." >&2
               exit 1
             {{- end }}
           env:
             {{- include "kvorum.environment" . | nindent 12 }}
+            {{- if and $restores $source.url }}
+            # Otherwise the replay would get only a quarter of the memory limit
+            - {name: KVORUMUTL_JAVA_OPTS, value: {{ printf "-XX:MaxRAMPercentage=50 %v" (.Values.javaOptions | default "") | trim | quote }}}
+            {{- end }}
+          {{- if and $restores $source.credentialsSecret }}
+          envFrom:
+            - secretRef: {name: {{ $source.credentialsSecret | quote }}}
+          {{- end }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext:
             {{- include "kvorum.confined" . | nindent 12 }}
           volumeMounts:
             {{- include "kvorum.mounts" . | nindent 12 }}
-            {{- if $restores }}
+            {{- if and $restores .Values.restore.volume }}
             - {name: restore, mountPath: /restore, readOnly: true}
+            {{- end }}
+            {{- if and $restores $source.claimName }}
+            - {name: {{ ternary "archive" "restore" $sharesClaim }}, mountPath: /archive, readOnly: true}
+            {{- end }}
+            {{- if and $restores $source.keySecret }}
+            - {name: restore-key, mountPath: /keys/restore, readOnly: true}
             {{- end }}
       {{- end }}
       containers:
@@ -103,6 +145,10 @@ spec:
             {{- include "kvorum.arguments" . | nindent 12 }}
           env:
             {{- include "kvorum.environment" . | nindent 12 }}
+          {{- with $archive.credentialsSecret }}
+          envFrom:
+            - secretRef: {name: {{ . | quote }}}
+          {{- end }}
           ports:
             - {name: client, containerPort: 2379}
             - {name: peer, containerPort: 2380}
@@ -128,6 +174,12 @@ spec:
             {{- include "kvorum.confined" . | nindent 12 }}
           volumeMounts:
             {{- include "kvorum.mounts" . | nindent 12 }}
+            {{- if $archive.claimName }}
+            - {name: archive, mountPath: /archive}
+            {{- end }}
+            {{- if $archive.keySecret }}
+            - {name: archive-key, mountPath: /keys/archive, readOnly: true}
+            {{- end }}
       volumes:
         - name: temporary
           emptyDir: {}
@@ -139,9 +191,25 @@ spec:
         - name: peer-tls
           secret: {secretName: {{ . }}, defaultMode: 0440}
         {{- end }}
-        {{- if $restores }}
+        {{- with $archive.claimName }}
+        - name: archive
+          persistentVolumeClaim: {claimName: {{ . | quote }}}
+        {{- end }}
+        {{- if $archive.keySecret }}
+        - name: archive-key
+          {{ include "kvorum.archive.keyVolume" $archive }}
+        {{- end }}
+        {{- if and $restores .Values.restore.volume }}
         - name: restore
           {{- toYaml .Values.restore.volume | nindent 10 }}
+        {{- end }}
+        {{- if and $restores $source.claimName (not $sharesClaim) }}
+        - name: restore
+          persistentVolumeClaim: {claimName: {{ $source.claimName | quote }}, readOnly: true}
+        {{- end }}
+        {{- if and $restores $source.keySecret }}
+        - name: restore-key
+          {{ include "kvorum.archive.keyVolume" $source }}
         {{- end }}
   volumeClaimTemplates:
     - metadata:

@@ -140,6 +140,7 @@ final class KubernetesIT {
                 directory,
                 "tls.secret=clients",
                 "tls.peerSecret=members",
+                "archive.url=file:///archive/a,archive.claimName=archive,archive.keySecret=key,archive.credentialsSecret=login",
                 "restore.volume.persistentVolumeClaim.claimName=backups");
         assertThat(kubectl("apply", "--namespace=strict", "--filename=" + objects))
                 .contains("statefulset.apps/kvorum created", "poddisruptionbudget.policy/kvorum created")

@@ -27,6 +27,11 @@ public final class Chart {
                 directory, Stream.of(values).map(value -> "--set=" + value).toList());
     }
 
+    /** The specification of the members' pods, for these options of {@code helm template}. */
+    static Tree podSpec(Path directory, String... options) throws IOException {
+        return Tree.read(template(directory, List.of(options)), "StatefulSet").at("spec", "template", "spec");
+    }
+
     /**
      * Runs {@code helm template} with these options and returns the file of manifests.
      *

@@ -81,11 +81,51 @@ final class ChartIT {
         }
     }
 
+    @Test
+    void aClusterIsInstalledFromTheArchiveOfALostOne() throws IOException {
+        for (String secret : List.of("archive", "restore")) {
+            Files.writeString(
+                    Files.createDirectories(directory.resolve("keys").resolve(secret))
+                            .resolve("key"),
+                    "ab".repeat(32));
+        }
+        String archive =
+                "--set=replicas=1,archive.url=file:///archive/a,archive.claimName=backups,archive.keySecret=key";
+        String source = "--set=restore.archive.url=file:///archive/a,restore.archive.claimName=backups,"
+                + "restore.archive.keySecret=key,restore.archive.revision=";
+        try (ChartPods pods = new ChartPods(directory)) {
+            String endpoint = "http://127.0.0.1:" + pods.port(0, ChartPods.CLIENT_PORT);
+            ChildProcess lost = pods.startPod(podSpec(archive), 0);
+            awaitLog(lost, SERVING);
+            awaitLog(lost, "starting timeline 1-");
+            try (EtcdClient client = EtcdClient.of(endpoint)) {
+                client.put("kept", "yes");
+                client.put("kept", "no");
+            }
+            lost.stop();
+            pods.loseVolume(0);
+
+            ChildProcess failed = pods.startInitContainer(podSpec(archive, source + 4), 0);
+            assertThat(failed.exitStatus()).isOne();
+            assertThat(failed.log()).contains("revision 4 is not in the archive");
+
+            ChildProcess restored = pods.startPod(podSpec(archive, source + 2), 0);
+            awaitLog(restored, SERVING);
+            awaitLog(restored, "starting timeline 2-");
+            try (EtcdClient client = EtcdClient.of(endpoint)) {
+                assertThat(client.get("kept")).contains("yes");
+            }
+            assertThat(output(pods.startClient(List.of("--endpoints=" + endpoint, "get", "kept", "-w", "fields"))))
+                    .contains("\"Revision\" : 1000000002");
+            assertThat(pods.volume(0).toFile().list()).containsExactly("data");
+        }
+    }
+
     /** The others must then get their confirmation from a member that runs without a quorum. */
     private static void restoreOnlyTheFirstMember(ChartPods pods, Tree spec) throws IOException {
         ChildProcess first = pods.startInitContainer(spec, 0);
         ChildProcess second = pods.startInitContainer(spec, 1);
-        awaitLog(first, "peer-urls=[https://" + ChartPods.host(2));
+        awaitLog(first, "peer-urls=[https://" + ChartPods.host(2) + ":" + pods.port(2, ChartPods.PEER_PORT) + "]");
         ChartPods.kill(second);
         ChildProcess third = pods.startInitContainer(spec, 2);
         assertThat(first.exitStatus()).as(first::log).isZero();
@@ -93,8 +133,7 @@ final class ChartIT {
     }
 
     private Tree podSpec(String... options) throws IOException {
-        return Tree.read(Chart.template(directory, List.of(options)), "StatefulSet")
-                .at("spec", "template", "spec");
+        return Chart.podSpec(directory, options);
     }
 
     private static void awaitLog(ChildProcess process, String text) {

@@ -28,7 +28,7 @@ final class ChartPods implements AutoCloseable {
     private final Map<List<Integer>, Integer> ports = new HashMap<>();
     private final List<ChildProcess> processes = new ArrayList<>();
 
-    /** Secrets are read from {@code tls} below {@code directory}, and the snapshot from {@code directory} itself. */
+    /** Secrets are read from {@code tls} and {@code keys} below {@code directory}, and the snapshot from {@code directory} itself. */
     ChartPods(Path directory) throws IOException {
         this.directory = directory;
         StringBuilder hosts = new StringBuilder("127.0.0.1 " + host(0) + ".cluster.local localhost kvorum.default.svc");
@@ -109,7 +109,9 @@ final class ChartPods implements AutoCloseable {
         String replaced = word.replace("$(POD_NAME)", "kvorum-" + pod)
                 .replace("/var/lib/kvorum", volume(pod).toString())
                 .replace("/tls/", directory + "/tls/")
-                .replace("/restore/", directory + "/")
+                .replaceFirst("^/restore/", directory + "/")
+                .replace("/keys/", directory + "/keys/")
+                .replace("file:///archive/", directory.toUri() + "archive/")
                 .replace("/opt/kvorum", PackagedServer.HOME.toString());
         for (int port : List.of(CLIENT_PORT, PEER_PORT, METRICS_PORT)) {
             replaced = replaced.replaceAll("0\\.0\\.0\\.0:" + port + "\\b", "127.0.0.1:" + port(pod, port));

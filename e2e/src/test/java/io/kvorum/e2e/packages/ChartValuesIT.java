@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which values the chart accepts, and what it renders for them. */
@@ -32,7 +34,16 @@ final class ChartValuesIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"replicas=three", "initialClusterState=old", "arguments=--name=x", "restore.volume=backups"})
+            strings = {
+                "replicas=three",
+                "initialClusterState=old",
+                "arguments=--name=x",
+                "restore.volume=backups",
+                "archive=s3://backups",
+                "archive.retention=7",
+                "archive.maxBytes=1Gi",
+                "restore.archive.revision=latest"
+            })
     void theSchemaRejectsValuesThatCannotWork(String value) {
         assertThatThrownBy(() -> Chart.render(directory, value)).hasMessageContaining("schema");
     }
@@ -63,6 +74,90 @@ final class ChartValuesIT {
     void aMemberThatJoinsDoesNotRestore() throws IOException {
         Path objects = Chart.render(directory, "restore.volume.emptyDir.medium=Memory", "initialClusterState=existing");
         assertThat(objects).content().doesNotContain("initContainers").doesNotContain("name: restore");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            archive.claimName=backups | archive.url is missing
+            archive.url=file:///archive/a | needs a shared volume in archive.claimName
+            archive.url=/archive/a | needs a shared volume in archive.claimName
+            archive.url=file:///tmp/a,archive.claimName=backups | must start with file:///archive/
+            restore.archive.revision=5 | restore.archive.url is missing
+            restore.archive.url=file:///archive/a,restore.archive.revision=5 | restore.archive.claimName
+            restore.archive.url=s3://backups | restore.archive.revision is required
+            restore.archive.url=s3://backups,restore.volume.emptyDir.medium=Memory | not both
+            """)
+    void archiveValuesThatCannotWorkAreRejected(String values, String message) {
+        assertThatThrownBy(() -> Chart.render(directory, values)).hasMessageContaining(message);
+    }
+
+    /** As after {@code helm upgrade --reuse-values} from an earlier chart. */
+    @Test
+    void theArchiveValuesMayBeMissing() throws IOException {
+        assertThat(Chart.render(directory, "archive=null", "restore.archive=null"))
+                .content()
+                .doesNotContain("archive");
+    }
+
+    @Test
+    void eachContainerGetsOnlyTheSecretsOfItsOwnArchive() throws IOException {
+        Path values = Files.writeString(directory.resolve("values.yaml"), """
+                serviceAccountName: backup
+                archive:
+                  url: s3://new/a?region=r&part-mib=8
+                  keySecret: new-key
+                  credentialsSecret: new-login
+                  retention: 720h
+                  maxBytes: 100000000000
+                  previousCluster: "0123"
+                restore:
+                  archive: {url: "s3://old/it's?a&b", keySecret: old-key, credentialsSecret: old-login, revision: 2000000005, timeline: 2}
+                """);
+        Tree spec = podSpec("--values=" + values);
+        assertThat(spec.text("serviceAccountName")).isEqualTo("backup");
+        assertThat(spec.texts("containers", 0, "args"))
+                .endsWith(
+                        "--archive=s3://new/a?region=r&part-mib=8",
+                        "--archive-key-file=/keys/archive/key",
+                        "--archive-retention=720h",
+                        "--archive-max-bytes=100000000000",
+                        "--archive-previous-cluster=0123");
+        assertThat(spec.text("containers", 0))
+                .contains("new-login", "archive-key,")
+                .doesNotContain("old-", "restore-key");
+        assertThat(spec.text("initContainers", 0))
+                .contains("archive restore 's3://old/it'\\''s?a&b' '--revision=2000000005' '--timeline=2'")
+                .contains("old-login", "restore-key,")
+                .doesNotContain("new-", "archive-key,");
+        assertThat(spec.text("volumes")).contains("secretName=old-key", "secretName=new-key");
+
+        assertThat(podSpec("--values=" + values, "--is-upgrade").text())
+                .doesNotContain("old-", "s3://old", "restore-key");
+        assertThat(podSpec("--values=" + values, "--set=initialClusterState=existing")
+                        .text())
+                .doesNotContain("old-", "initContainers");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backups, archive, 2", "earlier, restore, 3"})
+    void theRestoreMountsItsClaimReadOnlyAndNoClaimIsListedTwice(String claim, String volume, int volumes)
+            throws IOException {
+        Tree spec = podSpec(
+                "--set=archive.url=file:///archive/a,archive.claimName=backups",
+                "--set=restore.archive.url=file:///archive/a,restore.archive.revision=5",
+                "--set=restore.archive.claimName=" + claim);
+        assertThat(spec.texts("volumes")).hasSize(volumes);
+        assertThat(spec.text("volumes", volumes - 1, "name")).isEqualTo(volume);
+        assertThat(spec.text("volumes", volumes - 1, "persistentVolumeClaim", "claimName"))
+                .isEqualTo(claim);
+        assertThat(spec.at("initContainers", 0, "volumeMounts", 2).root())
+                .isEqualTo(Map.of("name", volume, "mountPath", "/archive", "readOnly", true));
+        assertThat(spec.at("containers", 0, "volumeMounts", 2).root())
+                .isEqualTo(Map.of("name", "archive", "mountPath", "/archive"));
+    }
+
+    private Tree podSpec(String... options) throws IOException {
+        return Chart.podSpec(directory, options);
     }
 
     @Test

@@ -1,0 +1,52 @@
+{{- /*
+"archive" and "restore.archive" describe an archive in the same way. Both are missing after "helm upgrade --reuse-values" from a chart
+that did not have them, so templates read them with "default dict".
+*/ -}}
+
+{{- /* Takes the name of the values, and the values. */ -}}
+{{- define "kvorum.archive.check" -}}
+{{- $name := first . }}
+{{- $archive := last . }}
+{{- $url := $archive.url | default "" }}
+{{- if not $url }}
+{{- if or $archive.claimName $archive.keySecret $archive.credentialsSecret $archive.revision }}
+{{- fail (printf "%s.url is missing, so the other values under %s would have no effect" $name $name) }}
+{{- end }}
+{{- else if or $archive.claimName (hasPrefix "file:" (lower $url)) (not (contains "://" $url)) }}
+{{- if not (and $archive.claimName (regexMatch "^file:///archive(/|$)" $url) (not (contains "/.." $url))) }}
+{{- fail (printf "an archive in a directory needs a shared volume in %s.claimName, and %s.url must start with file:///archive/" $name $name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "kvorum.archive.arguments" -}}
+- {{ printf "--archive=%s" .url | quote }}
+{{- if .keySecret }}
+- --archive-key-file=/keys/archive/key
+{{- end }}
+{{- with .retention }}
+- --archive-retention={{ . }}
+{{- end }}
+{{- with .maxBytes }}
+- --archive-max-bytes={{ int64 . }}
+{{- end }}
+{{- with .previousCluster }}
+- --archive-previous-cluster={{ . }}
+{{- end }}
+{{- end }}
+
+{{- /* The arguments of "kvorumutl archive restore", quoted for a shell. */ -}}
+{{- define "kvorum.archive.source" -}}
+{{- $words := list .url (printf "--revision=%d" (int64 .revision)) }}
+{{- with .timeline }}
+{{- $words = append $words (printf "--timeline=%v" .) }}
+{{- end }}
+{{- if .keySecret }}
+{{- $words = append $words "--archive-key-file=/keys/restore/key" }}
+{{- end }}
+{{- range $words }} {{ replace "'" "'\\''" . | squote }}{{ end }}
+{{- end }}
+
+{{- define "kvorum.archive.keyVolume" -}}
+secret: {secretName: {{ .keySecret | quote }}, defaultMode: 0440, items: [{key: key, path: key}]}
+{{- end }}

@@ -91,7 +91,7 @@ public abstract class ExporterContract {
     }
 
     @Test
-    void exp1_onlyStoredEntriesAreAcknowledged() throws IOException {
+    void required_exp1_onlyStoredEntriesAreAcknowledged() throws IOException {
         List<Long> early = new CopyOnWriteArrayList<>();
         LongConsumer check = index -> {
             if (!storedRevisions().containsAll(revisions(2, index))) {
@@ -111,7 +111,7 @@ public abstract class ExporterContract {
     }
 
     @Test
-    void exp2_flushAcknowledgesEverything() throws IOException {
+    void required_exp2_flushAcknowledgesEverything() throws IOException {
         ScriptedSession session = session(create(), 1, 0).start().exportUpTo(19).flush();
 
         assertThat(session.acknowledgedIndex()).as("the acknowledged entry").isEqualTo(19);
@@ -119,7 +119,7 @@ public abstract class ExporterContract {
     }
 
     @Test
-    void exp3_repeatedEntriesLoseNothing() throws IOException {
+    void required_exp3_repeatedEntriesLoseNothing() throws IOException {
         Exporter exporter = create();
         session(exporter, 1, 0).start().exportUpTo(20).flush().stop();
         session(exporter, 1, 10).start().exportUpTo(15).flush().stop();
@@ -130,7 +130,7 @@ public abstract class ExporterContract {
     }
 
     @Test
-    void exp4_aDeposedLeaderDoesNoDamage() throws IOException {
+    void required_exp4_aDeposedLeaderDoesNoDamage() throws IOException {
         ScriptedSession deposed = session(create(), 1, 0).start().exportUpTo(10);
         session(create(), 2, deposed.acknowledgedIndex())
                 .start()
@@ -148,7 +148,7 @@ public abstract class ExporterContract {
     }
 
     @Test
-    void exp5_exportContinuesAfterAGapAndSnapshotsAreClosed() throws IOException {
+    void required_exp5_exportContinuesAfterAGapAndSnapshotsAreClosed() throws IOException {
         ScriptedSession session = session(create(), 1, 0).start().exportUpTo(10);
         session.snapshot(20, SnapshotReason.GAP).exportUpTo(30).flush();
 
@@ -160,7 +160,7 @@ public abstract class ExporterContract {
     }
 
     @Test
-    void exp6_anUnavailableDestinationFailsOnlyTheSession() throws IOException {
+    void optional_exp6_anUnavailableDestinationFailsOnlyTheSession() throws IOException {
         assumeTrue(setAvailable(false), "the destination cannot be made unavailable");
         Exporter exporter = create();
         ScriptedSession failed = session(exporter, 1, 0);

@@ -54,11 +54,11 @@ class WrongExporterTest {
     List<DynamicTest> eachBrokenRuleIsNoticed() {
         Class<?> right = ListExporterContractTest.class;
         return List.of(
-                notices(right, AcknowledgesItsBuffer.class, "exp1_onlyStoredEntriesAreAcknowledged"),
-                notices(right, DoesNotFlush.class, "exp2_flushAcknowledgesEverything"),
-                notices(right, TruncatesOnResume.class, "exp3_repeatedEntriesLoseNothing"),
-                notices(right, OverwritesItsSuccessor.class, "exp4_aDeposedLeaderDoesNoDamage"),
-                notices(right, LeavesSnapshotsOpen.class, "exp5_exportContinuesAfterAGapAndSnapshotsAreClosed"),
-                notices(right, NeverReconnects.class, "exp6_anUnavailableDestinationFailsOnlyTheSession"));
+                notices(right, AcknowledgesItsBuffer.class, "required_exp1_onlyStoredEntriesAreAcknowledged"),
+                notices(right, DoesNotFlush.class, "required_exp2_flushAcknowledgesEverything"),
+                notices(right, TruncatesOnResume.class, "required_exp3_repeatedEntriesLoseNothing"),
+                notices(right, OverwritesItsSuccessor.class, "required_exp4_aDeposedLeaderDoesNoDamage"),
+                notices(right, LeavesSnapshotsOpen.class, "required_exp5_exportContinuesAfterAGapAndSnapshotsAreClosed"),
+                notices(right, NeverReconnects.class, "optional_exp6_anUnavailableDestinationFailsOnlyTheSession"));
     }
 }

@@ -101,8 +101,13 @@ final class LargeRangeIT {
     /** Only what the launcher has: the indexes of all jars of this module would fill the small heap. */
     private static String classPath() throws URISyntaxException {
         List<String> entries = new ArrayList<>();
-        for (Class<?> type :
-                List.of(Main.class, EtcdClient.class, Huffman.class, RangeRequest.class, HandshakeFailure.class, ByteString.class)) {
+        for (Class<?> type : List.of(
+                Main.class,
+                EtcdClient.class,
+                Huffman.class,
+                RangeRequest.class,
+                HandshakeFailure.class,
+                ByteString.class)) {
             entries.add(Path.of(type.getProtectionDomain()
                             .getCodeSource()
                             .getLocation()

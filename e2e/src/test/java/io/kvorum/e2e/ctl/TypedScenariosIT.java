@@ -1,6 +1,5 @@
 package io.kvorum.e2e.ctl;
 
-
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.transcript.Step;
 import io.kvorum.e2e.transcript.Step.Run;

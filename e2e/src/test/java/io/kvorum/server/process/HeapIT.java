@@ -1,6 +1,5 @@
 package io.kvorum.server.process;
 
-
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.PutRequest;

@@ -58,7 +58,10 @@ class WrongExporterTest {
                 notices(right, DoesNotFlush.class, "required_exp2_flushAcknowledgesEverything"),
                 notices(right, TruncatesOnResume.class, "required_exp3_repeatedEntriesLoseNothing"),
                 notices(right, OverwritesItsSuccessor.class, "required_exp4_aDeposedLeaderDoesNoDamage"),
-                notices(right, LeavesSnapshotsOpen.class, "required_exp5_exportContinuesAfterAGapAndSnapshotsAreClosed"),
+                notices(
+                        right,
+                        LeavesSnapshotsOpen.class,
+                        "required_exp5_exportContinuesAfterAGapAndSnapshotsAreClosed"),
                 notices(right, NeverReconnects.class, "optional_exp6_anUnavailableDestinationFailsOnlyTheSession"));
     }
 }

@@ -10,6 +10,7 @@ import io.kvorum.spi.consensus.ProposalKind;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.ReplicationStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -54,6 +55,11 @@ public class ConsensusDecorator implements Consensus {
     @Override
     public List<String> troubles() {
         return consensus.troubles();
+    }
+
+    @Override
+    public Optional<String> readOnlyReason() {
+        return consensus.readOnlyReason();
     }
 
     @Override

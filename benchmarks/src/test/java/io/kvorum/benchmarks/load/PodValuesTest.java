@@ -1,0 +1,57 @@
+package io.kvorum.benchmarks.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.stream.LongStream;
+import java.util.zip.Deflater;
+import org.junit.jupiter.api.Test;
+
+final class PodValuesTest {
+    private static final int BYTES = PodValues.DEFAULT_BYTES;
+
+    @Test
+    void theSeedDeterminesTheValue() {
+        assertThat(PodValues.of(7)).hasSize(BYTES).isEqualTo(PodValues.of(7)).isNotEqualTo(PodValues.of(8));
+    }
+
+    @Test
+    void fillWritesOnlyItsPartOfTheArray() {
+        for (int length = 0; length < 500; length++) {
+            byte[] target = new byte[length + 2];
+            PodValues.fill(7, target, 1, length);
+            assertThat(target).startsWith(0).endsWith(0);
+            assertThat(Arrays.copyOfRange(target, 1, length + 1)).isEqualTo(PodValues.of(7, length));
+        }
+    }
+
+    @Test
+    void valuesCompressTwoToThreeTimes() {
+        assertThat(separateRatio()).isBetween(2.5, 3.0);
+    }
+
+    @Test
+    void compressingValuesTogetherGainsLittle() {
+        byte[] together = new byte[100 * BYTES];
+        for (int seed = 0; seed < 100; seed++) {
+            PodValues.fill(seed, together, seed * BYTES, BYTES);
+        }
+        assertThat(ratio(together)).isLessThan(1.3 * separateRatio());
+    }
+
+    private static double separateRatio() {
+        return LongStream.range(0, 100)
+                .mapToDouble(seed -> ratio(PodValues.of(seed)))
+                .average()
+                .orElseThrow();
+    }
+
+    private static double ratio(byte[] value) {
+        Deflater deflater = new Deflater();
+        deflater.setInput(value);
+        deflater.finish();
+        int compressed = deflater.deflate(new byte[2 * value.length]);
+        deflater.end();
+        return (double) value.length / compressed;
+    }
+}

@@ -36,6 +36,7 @@ public final class Member implements Action {
                                         Flag.string("peer-urls", "comma-separated peer URLs of the member"),
                                         Flag.bool("learner", "add a learner, which does not vote until it is promoted"))
                                 .runs(member),
+                        MemberLeave.command(),
                         new Command("list", "", "Lists the members")
                                 .describe("Prints for each member: ID, status (started or unstarted), name, peer URLs,"
                                         + " client URLs, and whether it is a learner.")

@@ -1,0 +1,35 @@
+package io.kvorum.e2e.ctl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kvorum.ctl.Program;
+import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.ctl.cli.NoProcess;
+import io.kvorum.ctl.cli.Output;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The outcome of a {@code kvorumctl} command that ran in this process. */
+public record CtlResult(int status, String out, String error) {
+    public static CtlResult run(String endpoints, String... arguments) {
+        List<String> words = new ArrayList<>(List.of("--endpoints=" + endpoints));
+        words.addAll(List.of(arguments));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream error = new ByteArrayOutputStream();
+        Output standard = Output.standard(out);
+        int status = Program.run(new Invocation(
+                "kvorumctl",
+                words,
+                Map.of(),
+                Path.of(""),
+                InputStream.nullInputStream(),
+                standard,
+                Output.error(error, standard),
+                new NoProcess()));
+        return new CtlResult(status, out.toString(UTF_8), error.toString(UTF_8));
+    }
+}

@@ -271,8 +271,7 @@ public final class ClusterRun {
         SimulatedNode node = fleet.ofLife(life);
         if (node != null) {
             recorder.look(node.id(), node.consensus());
-            boolean amongThemselves = coverage.of("intruders") == 0;
-            if (amongThemselves && life.metrics().count("kvorum_raft_messages_refused_total") > 0) {
+            if (life.metrics().count("kvorum_raft_messages_refused_total") > 0 && coverage.of("intruders") == 0) {
                 violations.add("member " + node.id() + " rejected a message from another member as invalid");
             }
         }

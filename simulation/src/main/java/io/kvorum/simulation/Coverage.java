@@ -1,12 +1,13 @@
 package io.kvorum.simulation;
 
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** How often what happened: proof that a run tried what it claims to have tried. */
 public final class Coverage {
-    private final Map<String, Long> counts = new TreeMap<>();
+    private final Map<String, Long> counts = new HashMap<>();
 
     void count(String event) {
         add(event, 1);
@@ -29,7 +30,8 @@ public final class Coverage {
     /** One event per line, by name. */
     public String toText() {
         StringBuilder text = new StringBuilder();
-        counts.forEach((event, count) -> text.append(String.format(Locale.ROOT, "  %,12d %s%n", count, event)));
+        new TreeMap<>(counts)
+                .forEach((event, count) -> text.append(String.format(Locale.ROOT, "  %,12d %s%n", count, event)));
         return text.toString();
     }
 }

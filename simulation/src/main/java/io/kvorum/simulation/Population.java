@@ -34,6 +34,11 @@ import java.util.Set;
 
 /** Everybody who uses a cluster, and what they can complain about in the end. */
 final class Population {
+    /** From this client pause on, a run is quiet: only the key-value clients, the watchers and the compactor run. */
+    private static final int QUIET_PAUSE_MILLISECONDS = 2_000;
+
+    private static final int QUIET_SLOWDOWN = 20;
+
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<SimulatedWatcher> watchers = new ArrayList<>();
     private final List<SimulatedLeaseHolder> holders = new ArrayList<>();
@@ -43,6 +48,7 @@ final class Population {
     private final SimulatedCompactor compactor;
     private final FirstUsers users;
     private final boolean withUsers;
+    private final boolean quiet;
     private final SimulatedAdministrator administrator;
     private final SimulatedEavesdropper eavesdropper;
     private final SimulatedCaretaker caretaker;
@@ -56,6 +62,7 @@ final class Population {
      */
     Population(Simulation simulation, Fleet fleet, int clientPauseMilliseconds, boolean withUsers, Trace trace) {
         this.withUsers = withUsers;
+        quiet = clientPauseMilliseconds >= QUIET_PAUSE_MILLISECONDS;
         users = FirstUsers.of(simulation, List.of("c0", "c1", "c2", "c3", "reader"));
         for (SimulatedUser user : users.others()) {
             boolean readsOnly = user.name().equals("reader");
@@ -85,6 +92,12 @@ final class Population {
     void start() {
         clients.forEach(SimulatedClient::start);
         watchers.forEach(SimulatedWatcher::start);
+        if (quiet) {
+            watchers.forEach(watcher -> watcher.slowDown(QUIET_SLOWDOWN));
+            compactor.slowDown(QUIET_SLOWDOWN);
+            compactor.start();
+            return;
+        }
         holders.forEach(SimulatedLeaseHolder::start);
         repeaters.forEach(SimulatedRepeater::start);
         lockers.forEach(SimulatedContender::start);

@@ -20,6 +20,7 @@ public final class SimulatedCompactor {
     private final SimulatedUser root;
     private final RandomGenerator random;
     private long compactions;
+    private int slowdown = 1;
     private boolean stopped;
 
     public SimulatedCompactor(Simulation simulation, Fleet fleet, SimulatedUser root) {
@@ -30,7 +31,7 @@ public final class SimulatedCompactor {
     }
 
     public void start() {
-        simulation.after(Duration.ofMillis(500 + random.nextInt(4_000)), () -> {
+        simulation.after(Duration.ofMillis(500 + random.nextInt(4_000)).multipliedBy(slowdown), () -> {
             if (stopped) {
                 return;
             }
@@ -40,6 +41,11 @@ public final class SimulatedCompactor {
             }
             start();
         });
+    }
+
+    /** Multiplies the pauses. */
+    public void slowDown(int factor) {
+        slowdown = factor;
     }
 
     public void stop() {

@@ -44,6 +44,7 @@ public final class SimulatedWatcher {
     private int streams;
     private boolean staying;
     private Stream stream;
+    private Duration lookInterval = LOOK_INTERVAL;
 
     public SimulatedWatcher(Simulation simulation, Fleet fleet, SimulatedUser user, String name, boolean slow) {
         this.simulation = simulation;
@@ -75,7 +76,12 @@ public final class SimulatedWatcher {
         } else if (random.nextInt(PROGRESS_ONE_IN) == 0) {
             stream.askForProgress();
         }
-        simulation.after(LOOK_INTERVAL, this::start);
+        simulation.after(lookInterval, this::start);
+    }
+
+    /** Multiplies the pauses, until {@link #stay}. */
+    public void slowDown(int factor) {
+        lookInterval = LOOK_INTERVAL.multipliedBy(factor);
     }
 
     private void open(SimulatedNode node, RequestContext context) {
@@ -90,6 +96,7 @@ public final class SimulatedWatcher {
     /** Leaves no stream of its own accord any more. */
     public void stay() {
         staying = true;
+        lookInterval = LOOK_INTERVAL;
     }
 
     /** Forgets what it saw, and asks for everything from the first revision on. */

@@ -51,7 +51,13 @@ public final class Fleet {
         if (!life.alive()) {
             return null;
         }
-        for (SimulatedNode node : everyone.values()) {
+        // Called after most tasks. A long run retires hundreds of nodes, so the running ones come first.
+        SimulatedNode found = ofLife(life, running);
+        return found != null ? found : ofLife(life, everyone.values());
+    }
+
+    private static SimulatedNode ofLife(SimulatedRuntime life, Iterable<SimulatedNode> nodes) {
+        for (SimulatedNode node : nodes) {
             if (node.runtime() == life) {
                 return node;
             }

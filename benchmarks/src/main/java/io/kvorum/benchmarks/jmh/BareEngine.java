@@ -9,6 +9,7 @@ import io.kvorum.engine.config.HistoryRetention;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.config.MemberIdentity;
 import io.kvorum.engine.config.Reconfiguration;
+import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
 import io.kvorum.spi.Bytes;
@@ -17,8 +18,6 @@ import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.NoPeers;
-import io.kvorum.state.snapshot.SpoolFile;
-import io.kvorum.state.snapshot.SpoolFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +47,7 @@ final class BareEngine {
                         Upkeep.DEFAULT),
                 runtime,
                 StorageParts.open("memory", runtime, Engine.keyspaces()),
-                new NoSpools(),
+                SnapshotLoading.BUFFERED,
                 new NoPeers());
         engine.start(new CommittedAtOnce(SELF, batch::index));
         runtime.run(engine.machine().lane(), this::lead);
@@ -85,18 +84,5 @@ final class BareEngine {
 
     void drain() {
         runtime.drain();
-    }
-
-    /** No snapshot is taken in a benchmark. */
-    private record NoSpools() implements SpoolFiles {
-        @Override
-        public SpoolFile create(String name) {
-            throw new UnsupportedOperationException("no snapshot is taken here");
-        }
-
-        @Override
-        public void deleteAll() {
-            // There are none.
-        }
     }
 }

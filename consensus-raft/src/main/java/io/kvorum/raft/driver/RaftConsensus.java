@@ -28,6 +28,7 @@ import io.kvorum.spi.consensus.ProposalKind;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.ReplicationStatistics;
 import io.kvorum.spi.consensus.SnapshotMeta;
+import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -36,6 +37,7 @@ import io.kvorum.spi.wal.SpaceState;
 import io.kvorum.spi.wal.WriteAheadLog;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -317,6 +319,12 @@ public final class RaftConsensus implements Consensus {
     public ReplicationStatistics replication() {
         Parts started = parts;
         return started == null ? ReplicationStatistics.NONE : started.peers().statistics();
+    }
+
+    @Override
+    public Map<MemberId, SnapshotProgress> snapshotTransfers() {
+        Parts started = parts;
+        return started == null ? Map.of() : started.loop().snapshotTransfers();
     }
 
     @Override

@@ -23,11 +23,13 @@ import io.kvorum.spi.consensus.ConsensusException;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
+import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -105,7 +107,8 @@ final class RaftLoop {
         this.logWatch = new LogWatch(settings.electionTicks());
         this.followerWatch = new FollowerWatch(settings.electionTicks(), settings.catchUpEntries());
         this.pendingReads = new PendingReads(runtime.random("raft-reads").nextLong());
-        this.snapshots = new SnapshotExchange(runtime, lane, core, machine, delivery, writer, peers, this::work);
+        this.snapshots = new SnapshotExchange(
+                runtime, lane, core, machine, delivery, writer, peers, settings.catchUpEntries(), this::work);
     }
 
     /** First work of the lane. */
@@ -119,8 +122,14 @@ final class RaftLoop {
             core.tick();
             work();
             watch.tick();
+            snapshots.tick();
             lookForTroubles();
         }
+    }
+
+    /** Any thread. */
+    Map<MemberId, SnapshotProgress> snapshotTransfers() {
+        return snapshots.progress();
     }
 
     /** Entries were read from the log for a follower. */

@@ -11,11 +11,13 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.SnapshotMeta;
+import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.consensus.SnapshotSource;
 import io.kvorum.spi.peer.PeerCallException;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -42,6 +44,7 @@ final class SnapshotExchange {
     private final Peers peers;
     private final SnapshotReceiver receiver;
     private final SnapshotSender sender;
+    private final SnapshotRate rate = new SnapshotRate();
     private final Runnable work;
     private volatile boolean stopped;
 
@@ -58,6 +61,7 @@ final class SnapshotExchange {
             EntryDelivery delivery,
             LogWriter writer,
             Peers peers,
+            long catchUpEntries,
             Runnable work) {
         this.runtime = runtime;
         this.raftLane = raftLane;
@@ -66,13 +70,31 @@ final class SnapshotExchange {
         this.peers = peers;
         this.work = work;
         this.receiver = new SnapshotReceiver(machine, arrival -> later(() -> sealed(arrival)));
-        this.sender = new SnapshotSender(runtime, raftLane, machine, writer, this::send, this::sent);
+        this.sender = new SnapshotSender(
+                runtime,
+                raftLane,
+                machine,
+                writer,
+                rate,
+                follower -> lag(follower) - catchUpEntries,
+                this::send,
+                this::sent);
     }
 
     /** Any thread. */
     void stop() {
         stopped = true;
         sender.stop();
+    }
+
+    /** Called once per heartbeat interval. */
+    void tick() {
+        rate.sample(core.lastIndex(), delivery.appliedIndex());
+    }
+
+    /** Any thread. */
+    Map<MemberId, SnapshotProgress> progress() {
+        return sender.progress();
     }
 
     void carryOut(Ready ready) {
@@ -127,6 +149,13 @@ final class SnapshotExchange {
                     new PeerCallException(PeerCallException.Outcome.REFUSED, "this member is no longer the leader"));
         }
         return peers.sendSnapshot(to, new Message.SnapshotOffer(view.term(), source.meta()), source);
+    }
+
+    private long lag(MemberId follower) {
+        return peers.view(core).stream()
+                .filter(peer -> peer.id().equals(follower))
+                .mapToLong(peer -> core.lastIndex() - peer.matchIndex())
+                .sum();
     }
 
     private void sent(MemberId follower, long index) {

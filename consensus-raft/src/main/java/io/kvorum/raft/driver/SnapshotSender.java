@@ -4,15 +4,20 @@ import io.kvorum.raft.driver.log.LogWriter;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.SnapshotMeta;
+import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.consensus.SnapshotSource;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +34,14 @@ final class SnapshotSender {
 
     private static final Duration FIRST_DELAY = Duration.ofMillis(250);
     private static final int DOUBLINGS_MAX = 6;
+    private static final SnapshotProgress PREPARING = new SnapshotProgress(0, 0, Duration.ZERO);
 
     private final NodeRuntime runtime;
     private final Lane raftLane;
     private final ReplicatedStateMachine machine;
     private final LogWriter writer;
+    private final SnapshotRate rate;
+    private final ToLongFunction<MemberId> backlog;
     private final Sending sending;
     private final Ended ended;
     /** Tries in sequence that failed. */
@@ -41,8 +49,13 @@ final class SnapshotSender {
     /** Who is being sent to, or waits for a source or for the next try. */
     private final TreeSet<MemberId> busy = new TreeSet<>();
 
+    /** The followers that have received the source, with their backlog when it was last checked. */
+    private final TreeMap<MemberId, Long> replaying = new TreeMap<>();
+
     private final List<MemberId> waiting = new ArrayList<>();
+    private final Map<MemberId, Supplier<SnapshotProgress>> progress = new ConcurrentSkipListMap<>();
     private SnapshotSource source;
+    private boolean unreadable;
     private int users;
     private boolean making;
     private long madeAt;
@@ -61,17 +74,22 @@ final class SnapshotSender {
         void ended(MemberId follower, long index);
     }
 
+    /** @param backlog the entries that a follower lacks, beyond those that the log keeps anyway */
     SnapshotSender(
             NodeRuntime runtime,
             Lane raftLane,
             ReplicatedStateMachine machine,
             LogWriter writer,
+            SnapshotRate rate,
+            ToLongFunction<MemberId> backlog,
             Sending sending,
             Ended ended) {
         this.runtime = runtime;
         this.raftLane = raftLane;
         this.machine = machine;
         this.writer = writer;
+        this.rate = rate;
+        this.backlog = backlog;
         this.sending = sending;
         this.ended = ended;
     }
@@ -80,8 +98,16 @@ final class SnapshotSender {
     void want(MemberId follower) {
         if (busy.add(follower)) {
             waiting.add(follower);
+            progress.put(follower, () -> PREPARING);
             serve();
         }
+    }
+
+    /** Any thread. */
+    Map<MemberId, SnapshotProgress> progress() {
+        Map<MemberId, SnapshotProgress> now = new TreeMap<>();
+        progress.forEach((follower, transfer) -> now.put(follower, transfer.get()));
+        return now;
     }
 
     /** The log has no room for anything that waits for others. */
@@ -116,7 +142,7 @@ final class SnapshotSender {
 
     private boolean usable() {
         boolean young = runtime.clock().nanoseconds() - madeAt < AGE_MAX.toNanos();
-        return young && source.meta().index() >= writer.releasedIndex();
+        return young && !unreadable && source.meta().index() >= writer.releasedIndex();
     }
 
     private void make() {
@@ -162,6 +188,7 @@ final class SnapshotSender {
             return;
         }
         source = made;
+        unreadable = false;
         madeAt = runtime.clock().nanoseconds();
         usedAt = madeAt;
         writer.holdFrom(made.meta().index());
@@ -171,22 +198,27 @@ final class SnapshotSender {
 
     private void send(MemberId follower) {
         users++;
-        SnapshotSource sent = source;
+        SnapshotTransfer sent = new SnapshotTransfer(source, rate, runtime.clock());
+        progress.put(follower, sent::progress);
         SnapshotMeta meta = sent.meta();
         LOG.info("sending the snapshot at entry {}, {} bytes, to member {}", meta.index(), meta.bytes(), follower);
         sending.send(follower, sent).whenComplete((nothing, failure) -> {
             if (stopped) {
                 sent.close();
             }
-            onRaftLane(Duration.ZERO, () -> sent(follower, meta, failure));
+            onRaftLane(Duration.ZERO, () -> sent(follower, sent, failure));
         });
     }
 
-    private void sent(MemberId follower, SnapshotMeta meta, Throwable failure) {
+    private void sent(MemberId follower, SnapshotTransfer transfer, Throwable failure) {
+        SnapshotMeta meta = transfer.meta();
+        unreadable |= transfer.isUnreadable();
+        progress.remove(follower);
         users--;
         usedAt = runtime.clock().nanoseconds();
         if (failure == null) {
             failures.remove(follower);
+            replaying.put(follower, Long.MAX_VALUE);
             busy.remove(follower);
             ended.ended(follower, meta.index());
         } else {
@@ -202,6 +234,7 @@ final class SnapshotSender {
 
     /** Tells the core after a while; if the follower is still behind and can be reached, it asks again. */
     private void tryLater(MemberId follower) {
+        progress.remove(follower);
         int failed = failures.merge(follower, 1, Integer::sum);
         Duration delay = FIRST_DELAY.multipliedBy(1L << Math.min(failed - 1, DOUBLINGS_MAX));
         onRaftLane(delay, () -> {
@@ -216,12 +249,22 @@ final class SnapshotSender {
                 return;
             }
             boolean unused = runtime.clock().nanoseconds() - usedAt >= UNUSED_MAX.toNanos();
-            if (unused && users == 0 && waiting.isEmpty()) {
+            if (unused && users == 0 && waiting.isEmpty() && !isBacklogShrinking()) {
                 close();
             } else {
                 watchUse();
             }
         });
+    }
+
+    /** A long transfer leaves a long backlog. Releasing the log under a follower that is reducing it would cause another snapshot. */
+    private boolean isBacklogShrinking() {
+        replaying.replaceAll((follower, before) -> {
+            long now = backlog.applyAsLong(follower);
+            return now < before ? now : 0;
+        });
+        replaying.values().removeIf(entries -> entries <= 0);
+        return !replaying.isEmpty();
     }
 
     private void closeIfUnused() {
@@ -233,6 +276,7 @@ final class SnapshotSender {
     private void close() {
         source.close();
         source = null;
+        replaying.clear();
         writer.holdFrom(Long.MAX_VALUE);
     }
 

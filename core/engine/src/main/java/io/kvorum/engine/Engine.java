@@ -17,6 +17,7 @@ import io.kvorum.engine.cluster.VersionDecision;
 import io.kvorum.engine.component.Components;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.corruption.CorruptionChecks;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.export.Exports;
@@ -41,7 +42,6 @@ import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
 import io.kvorum.state.part.ReplicatedPart;
-import io.kvorum.state.snapshot.SpoolFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,12 +83,16 @@ public final class Engine {
      * Reads the state back from the backend.
      *
      * @param storage opened with {@link #keyspaces()}; stays the caller's to close, after {@link #close()}
-     * @param spools where snapshots are written and received
+     * @param loading how received snapshots are loaded
      * @param peers not started yet: the engine's channels are made here; stays the caller's to start and to close
      */
     public Engine(
-            EngineConfig config, NodeRuntime runtime, StorageBackend storage, SpoolFiles spools, PeerTransport peers) {
-        this(config, runtime, storage, spools, peers, List.of(), Optional.empty());
+            EngineConfig config,
+            NodeRuntime runtime,
+            StorageBackend storage,
+            SnapshotLoading loading,
+            PeerTransport peers) {
+        this(config, runtime, storage, loading, peers, List.of(), Optional.empty());
     }
 
     /**
@@ -102,7 +106,7 @@ public final class Engine {
             EngineConfig config,
             NodeRuntime runtime,
             StorageBackend storage,
-            SpoolFiles spools,
+            SnapshotLoading loading,
             PeerTransport peers,
             List<ReplicatedPart> further,
             Optional<Checkpointing> checkpointing) {
@@ -119,7 +123,7 @@ public final class Engine {
                 core.proposals,
                 core.space,
                 core.readLanes,
-                spools);
+                loading);
         membership = new MembershipNews(cluster);
         ownRemoval = new OwnRemoval(core.self, runtime, core.applyLane, cluster, core.leader);
         watches = new WatchFeed(core);

@@ -13,9 +13,9 @@ import io.kvorum.engine.config.HistoryRetention;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.config.MemberIdentity;
 import io.kvorum.engine.config.Reconfiguration;
+import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
-import io.kvorum.engine.snapshot.HeapSpools;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.Member;
@@ -155,7 +155,13 @@ final class EngineWorld {
                         Config.defaults(List.of()),
                         new FixedPeerContext(runtime, id, CLUSTER_ID, "shared", List.of(url(id.value()))));
         Engine engine = new Engine(
-                settings.apply(config(id)), runtime, storage, new HeapSpools(), peers, further, Optional.empty());
+                settings.apply(config(id)),
+                runtime,
+                storage,
+                SnapshotLoading.BUFFERED,
+                peers,
+                further,
+                Optional.empty());
         LogConsensus consensus = new LogConsensus(log, id, runtime);
         Membership known = log.membership;
         engine.onMembership(members -> peers.setPeers(members.toReach(id, known)));

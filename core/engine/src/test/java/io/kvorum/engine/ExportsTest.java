@@ -11,7 +11,6 @@ import io.kvorum.api.Maintenance;
 import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.export.Exports;
-import io.kvorum.engine.snapshot.HeapSpools;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -27,11 +26,10 @@ import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.snapshot.SnapshotReader;
-import io.kvorum.state.snapshot.SpoolFile;
 import io.kvorum.tck.FixedStorageContext;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,8 +134,6 @@ class ExportsTest {
     private ReplicatedState load(ExportSnapshot snapshot) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         snapshot.writeTo(bytes);
-        SpoolFile file = new HeapSpools().create("snapshot");
-        file.append(ByteBuffer.wrap(bytes.toByteArray()));
         StorageBackend storage = new MemoryPlugin()
                 .storageFactories()
                 .get(0)
@@ -146,7 +142,8 @@ class ExportsTest {
                         new FixedStorageContext(
                                 world.node(1).runtime(), Path.of("replay"), Engine.keyspaces(), 1 << 20));
         ReplicatedState state = ReplicatedState.open(storage);
-        try (LoadedRows rows = state.load(new SnapshotReader(file, state.schema(), () -> false))) {
+        try (LoadedRows rows =
+                state.load(new SnapshotReader(new ByteArrayInputStream(bytes.toByteArray()), state.schema()))) {
             rows.install();
         }
         return state;

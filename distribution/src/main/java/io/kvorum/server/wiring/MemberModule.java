@@ -14,7 +14,7 @@ import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
-import io.kvorum.server.directory.SpoolDirectory;
+import io.kvorum.server.directory.SnapshotSpace;
 import io.kvorum.server.member.ConsensusParts;
 import io.kvorum.server.member.Contexts;
 import io.kvorum.server.member.EngineSettings;
@@ -28,7 +28,6 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
-import io.kvorum.state.snapshot.SpoolFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -94,12 +93,6 @@ final class MemberModule extends AbstractModule {
 
     @Provides
     @Singleton
-    SpoolFiles spools(DataDirectory directory, NodeRuntime runtime) {
-        return new SpoolDirectory(directory.of("snapshot"), runtime);
-    }
-
-    @Provides
-    @Singleton
     StorageBackend storage(DataDirectory directory, NodeRuntime runtime) {
         Part part = configuration.parts().storage();
         StorageFactory factory = (StorageFactory) part.factory();
@@ -127,7 +120,6 @@ final class MemberModule extends AbstractModule {
             ConsensusParts consensus,
             NodeIdentity identity,
             StorageBackend storage,
-            SpoolFiles spools,
             PeerTransport peers,
             DataDirectory directory) {
         long interval = configuration.get(PartSettings.INDEX_CHECKPOINT_BYTES);
@@ -135,7 +127,13 @@ final class MemberModule extends AbstractModule {
                 ? Optional.of(new Checkpointing(directory.checkpoint(), interval))
                 : Optional.empty();
         Engine engine = new Engine(
-                EngineSettings.of(configuration, identity), runtime, storage, spools, peers, List.of(), checkpointing);
+                EngineSettings.of(configuration, identity),
+                runtime,
+                storage,
+                SnapshotSpace.open(directory),
+                peers,
+                List.of(),
+                checkpointing);
         if (!consensus.usesPeers()) {
             // The algorithm does not know the transport, so the engine tells that who the members are.
             engine.onMembership(members -> peers.setPeers(consensus.toReach(members)));

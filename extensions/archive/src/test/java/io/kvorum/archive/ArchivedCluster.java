@@ -29,13 +29,12 @@ import io.kvorum.state.backup.FrozenState;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.snapshot.SnapshotWriter;
-import io.kvorum.state.snapshot.SpoolFile;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -193,15 +192,17 @@ final class ArchivedCluster {
     final class Snapshot implements ExportSnapshot {
         private final SnapshotReason reason;
         private final ExportPosition position = ArchivedCluster.this.position();
-        private final Spool content = new Spool();
+        private final ByteArrayOutputStream content = new ByteArrayOutputStream();
         private final long hash;
         boolean closed;
 
         Snapshot(SnapshotReason reason) {
             this.reason = reason;
             hash = ArchivedCluster.hash(state);
-            try (SnapshotWriter writer = new SnapshotWriter(state.storage().snapshot(), state.schema(), content)) {
-                writer.write(Integer.MAX_VALUE);
+            try (StorageSnapshot view = state.storage().snapshot()) {
+                new SnapshotWriter(view, state.schema()).writeTo(content);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
             }
             snapshots.add(this);
         }
@@ -233,7 +234,7 @@ final class ArchivedCluster {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            content.bytes.writeTo(out);
+            content.writeTo(out);
         }
 
         @Override
@@ -245,29 +246,5 @@ final class ArchivedCluster {
         public void close() {
             closed = true;
         }
-    }
-
-    private static final class Spool implements SpoolFile {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-        @Override
-        public void append(ByteBuffer more) {
-            while (more.hasRemaining()) {
-                bytes.write(more.get());
-            }
-        }
-
-        @Override
-        public int read(long position, ByteBuffer target) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public long size() {
-            return bytes.size();
-        }
-
-        @Override
-        public void delete() {}
     }
 }

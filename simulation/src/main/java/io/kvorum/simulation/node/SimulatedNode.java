@@ -10,6 +10,7 @@ import io.kvorum.engine.config.HistoryRetention;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.config.MemberIdentity;
 import io.kvorum.engine.config.Reconfiguration;
+import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
 import io.kvorum.engine.export.ExportSettings;
@@ -279,7 +280,7 @@ public final class SimulatedNode {
                 engineConfig(),
                 runtime,
                 storage,
-                new MemorySpools(),
+                SnapshotLoading.BUFFERED,
                 peers,
                 List.of(),
                 Optional.of(new Checkpointing(checkpoint, CHECKPOINT_BYTES)));

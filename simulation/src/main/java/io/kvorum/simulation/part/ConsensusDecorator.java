@@ -9,7 +9,9 @@ import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.ReplicationStatistics;
+import io.kvorum.spi.consensus.SnapshotProgress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -65,6 +67,11 @@ public class ConsensusDecorator implements Consensus {
     @Override
     public ReplicationStatistics replication() {
         return consensus.replication();
+    }
+
+    @Override
+    public Map<MemberId, SnapshotProgress> snapshotTransfers() {
+        return consensus.snapshotTransfers();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kvorum.spi.consensus;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -69,6 +70,11 @@ public interface Consensus extends AutoCloseable {
     /** What replication was like so far, for people who look at it; cheap, never blocks. */
     default ReplicationStatistics replication() {
         return ReplicationStatistics.NONE;
+    }
+
+    /** The snapshots that this member is preparing or sending, by receiver; cheap, never blocks. */
+    default Map<MemberId, SnapshotProgress> snapshotTransfers() {
+        return Map.of();
     }
 
     /** Stops taking part. Waits for what is being written. May be repeated. */

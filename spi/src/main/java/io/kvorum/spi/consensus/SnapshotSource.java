@@ -1,6 +1,7 @@
 package io.kvorum.spi.consensus;
 
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 
 /** A snapshot that can be read, from any place, by several readers. Its format is the machine's own. */
 public interface SnapshotSource extends AutoCloseable {
@@ -10,8 +11,17 @@ public interface SnapshotSource extends AutoCloseable {
      * Fills {@code target} from {@code position} on, as far as there are bytes. Any thread; may block for the disk.
      *
      * @return number of bytes; 0 at the end
+     * @throws RuntimeException if the snapshot can no longer be read; close it and take a new one
      */
     int read(long position, ByteBuffer target);
+
+    /**
+     * The rate that a transport should not exceed at this moment, so that the transfer does not slow down clients. Empty if the source
+     * leaves the rate to the transport. Any thread; never blocks.
+     */
+    default OptionalLong bytesPerSecond() {
+        return OptionalLong.empty();
+    }
 
     /** Gives the space back; any thread; may be repeated. */
     @Override

@@ -9,6 +9,7 @@ import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.read.BoundedReads;
 import io.kvorum.engine.read.ReadLanes;
 import io.kvorum.engine.snapshot.Snapshots;
@@ -33,7 +34,6 @@ import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Outcome;
 import io.kvorum.state.part.Turn;
-import io.kvorum.state.snapshot.SpoolFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class Applier implements ReplicatedStateMachine {
             Proposals proposals,
             SpaceCheck space,
             ReadLanes readLanes,
-            SpoolFiles spools) {
+            SnapshotLoading loading) {
         this.runtime = runtime;
         this.lane = lane;
         this.state = state;
@@ -98,7 +98,7 @@ public final class Applier implements ReplicatedStateMachine {
                 () -> components.onCompacted());
         this.hashes = new EntryHashes(lane, state, readLanes);
         this.slowLane = runtime.lane("snapshot", 16, LaneKind.BACKGROUND);
-        this.snapshots = new Snapshots(spools, state.schema(), runtime, slowLane, lane, this::load);
+        this.snapshots = new Snapshots(loading, state.schema(), runtime, slowLane, lane, this::load);
     }
 
     /** What writes the state for other members, and takes theirs over. */
@@ -252,7 +252,13 @@ public final class Applier implements ReplicatedStateMachine {
 
     private LoadedRows load(SortedRows rows) {
         meters.installing(true);
-        LoadedRows loaded = state.load(rows);
+        LoadedRows loaded;
+        try {
+            loaded = state.load(rows);
+        } catch (RuntimeException failure) {
+            meters.installing(false);
+            throw failure;
+        }
         return new LoadedRows() {
             @Override
             public void install() {

@@ -18,14 +18,9 @@ import io.kvorum.state.RowHash;
 import io.kvorum.state.backup.FrozenState;
 import io.kvorum.state.mvcc.row.RevisionBytes;
 import io.kvorum.state.schema.EngineRows;
-import io.kvorum.state.snapshot.SnapshotFormat;
 import io.kvorum.state.snapshot.SnapshotWriter;
-import io.kvorum.state.snapshot.SpoolFile;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -87,12 +82,12 @@ final class FrozenSnapshot implements ExportSnapshot {
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-        try (SnapshotWriter writer = new SnapshotWriter(new Reading(), state.schema(), new StreamSpool(out))) {
-            while (writer.write(SnapshotFormat.CHUNK_BYTES)) {
+        try (Reading rows = new Reading()) {
+            SnapshotWriter writer = new SnapshotWriter(rows, state.schema());
+            for (SnapshotWriter.Piece piece = writer.next(); piece != null; piece = writer.next()) {
+                piece.writeTo(out);
                 requireOpen();
             }
-        } catch (UncheckedIOException failure) {
-            throw Objects.requireNonNull(failure.getCause());
         } catch (StorageException failure) {
             throw unreadable(failure);
         }
@@ -166,43 +161,6 @@ final class FrozenSnapshot implements ExportSnapshot {
                 readers--;
                 releaseIfUnused();
             }
-        }
-    }
-
-    /** Passes the output of a {@link SnapshotWriter}, which only appends, to a stream. */
-    private static final class StreamSpool implements SpoolFile {
-        private final OutputStream out;
-        private long size;
-
-        StreamSpool(OutputStream out) {
-            this.out = out;
-        }
-
-        @Override
-        public void append(ByteBuffer bytes) {
-            byte[] copy = new byte[bytes.remaining()];
-            bytes.get(copy);
-            try {
-                out.write(copy);
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
-            size += copy.length;
-        }
-
-        @Override
-        public long size() {
-            return size;
-        }
-
-        @Override
-        public int read(long from, ByteBuffer target) {
-            throw new UnsupportedOperationException("a stream cannot be read back");
-        }
-
-        @Override
-        public void delete() {
-            throw new UnsupportedOperationException("a stream cannot be deleted");
         }
     }
 }

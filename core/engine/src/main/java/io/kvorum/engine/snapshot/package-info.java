@@ -1,2 +1,2 @@
-/** Writes the state into spools for other members, and takes over what they send. */
+/** Reads snapshots for other members from the storage, and loads the snapshots that they send. Neither uses a temporary file. */
 package io.kvorum.engine.snapshot;

@@ -3,6 +3,7 @@ package io.kvorum.engine.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.AppliedState;
@@ -10,7 +11,11 @@ import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.consensus.SnapshotSink;
 import io.kvorum.spi.consensus.SnapshotSource;
+import io.kvorum.spi.runtime.Cancellable;
+import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
@@ -28,11 +33,15 @@ import io.kvorum.tck.sim.disk.SimulatedDisk;
 import io.kvorum.tck.sim.disk.SimulatedStorageFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class SnapshotsTest {
@@ -49,14 +58,15 @@ class SnapshotsTest {
     private final Simulation simulation = new Simulation(1);
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "n", Path.of("n"));
     private final Lane apply = runtime.lane("apply", 4);
-    private final Lane receive = runtime.lane("receive", 4);
+    private final Lane receive = runtime.lane("snapshot-load", 4);
     private final StorageBackend sender = storage("sender");
     private final StorageBackend receiver = storage("receiver");
     private final Snapshots sending =
-            new Snapshots(new HeapSpools(), SCHEMA, runtime, runtime.lane("send", 4), apply, rows -> {
+            new Snapshots(SnapshotLoading.BUFFERED, SCHEMA, runtime, runtime.lane("send", 4), apply, rows -> {
                 throw new IllegalStateException("a sender installs nothing");
             });
-    private final Snapshots receiving = new Snapshots(new HeapSpools(), SCHEMA, runtime, receive, apply, this::load);
+    private final Snapshots receiving =
+            new Snapshots(SnapshotLoading.BUFFERED, SCHEMA, runtime, receive, apply, this::load);
 
     @Test
     void anotherMemberHasTheSameRowsAfterwards() {
@@ -112,7 +122,7 @@ class SnapshotsTest {
         for (int position : new int[] {0, 9, 500, whole.length / 2, whole.length - 40, whole.length - 1}) {
             byte[] damaged = whole.clone();
             damaged[position] ^= 1;
-            Snapshots target = new Snapshots(new HeapSpools(), SCHEMA, runtime, receive, apply, this::load);
+            Snapshots target = new Snapshots(SnapshotLoading.BUFFERED, SCHEMA, runtime, receive, apply, this::load);
             SnapshotSink sink = target.beginInstall(source.meta());
             sink.write(ByteBuffer.wrap(damaged));
 
@@ -131,6 +141,168 @@ class SnapshotsTest {
         copy(source, sink, source.meta().bytes());
 
         assertThatThrownBy(() -> sink.write(ByteBuffer.allocate(1))).isInstanceOf(DamagedSnapshotException.class);
+    }
+
+    @Test
+    void aSourceCanBeReadInAnyOrderAndStaysFrozen() {
+        fill();
+        SnapshotSource source = write();
+        byte[] whole = new byte[(int) source.meta().bytes()];
+        source.read(0, ByteBuffer.wrap(whole));
+        sender.apply(new WriteBatch().delete(ROWS, Bytes.wrap(new byte[4])));
+
+        Random random = new Random(1);
+        for (int i = 0; i < 200; i++) {
+            int position = random.nextInt(whole.length + 1);
+            ByteBuffer part = ByteBuffer.allocate(random.nextInt(400_000));
+            int count = source.read(position, part);
+
+            assertThat(count).isEqualTo(Math.min(part.capacity(), whole.length - position));
+            assertThat(part.flip().equals(ByteBuffer.wrap(whole, position, count)))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void theFirstPassYieldsItsLane() {
+        fillWithLargeRows(2 * Snapshots.SLICE_BYTES);
+        CompletableFuture<SnapshotSource> written =
+                sending.write(sender.snapshot(), AT).toCompletableFuture();
+        CompletableFuture<Boolean> doneByThen = new CompletableFuture<>();
+        runtime.schedule(runtime.lane("send", 4), Duration.ZERO, () -> doneByThen.complete(written.isDone()));
+
+        assertThat(await(written).meta().bytes()).isGreaterThan(2 * Snapshots.SLICE_BYTES);
+        assertThat(doneByThen).isCompletedWithValue(false);
+    }
+
+    @Test
+    void closingReleasesTheViewsOfOpenSources() {
+        fill();
+        SnapshotSource source = write();
+        CompletionStage<SnapshotSource> unfinished = sending.write(sender.snapshot(), AT);
+
+        sending.close();
+
+        assertThatThrownBy(() -> source.read(0, ByteBuffer.allocate(1))).isInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> await(unfinished)).isInstanceOf(CancellationException.class);
+    }
+
+    @Test
+    void rowsAreLoadedWhileTheyArrive() throws Exception {
+        fillWithLargeRows(4 * IncomingSnapshot.PIPE_BYTES);
+        SnapshotSource source = write();
+        AtomicLong loadedBytes = new AtomicLong();
+        Snapshots pipelined = new Snapshots(
+                new SnapshotLoading(true, () -> Long.MAX_VALUE),
+                SCHEMA,
+                new StoppedTime(runtime),
+                receive,
+                apply,
+                rows -> {
+                    while (rows.next()) {
+                        loadedBytes.addAndGet(rows.value().length());
+                    }
+                    return () -> {};
+                });
+        SnapshotSink sink = pipelined.beginInstall(source.meta());
+
+        copy(source, sink, source.meta().bytes() - 1_000);
+        assertThat(loadedBytes.get()).isGreaterThan(2 * IncomingSnapshot.PIPE_BYTES);
+
+        copy(source, sink, source.meta().bytes());
+        sink.seal().toCompletableFuture().get();
+        assertThat(loadedBytes.get()).isGreaterThanOrEqualTo(4 * IncomingSnapshot.PIPE_BYTES);
+    }
+
+    @Test
+    void aFailedLoadDoesNotBlockTheWriterAndFailsTheSeal() {
+        fillWithLargeRows(2 * IncomingSnapshot.PIPE_BYTES);
+        SnapshotSource source = write();
+        Snapshots pipelined = new Snapshots(
+                new SnapshotLoading(true, () -> Long.MAX_VALUE),
+                SCHEMA,
+                new StoppedTime(runtime),
+                receive,
+                apply,
+                rows -> {
+                    throw new DamagedSnapshotException("unusable");
+                });
+        SnapshotSink sink = pipelined.beginInstall(source.meta());
+
+        copy(source, sink, source.meta().bytes());
+
+        assertThatThrownBy(() -> sink.seal().toCompletableFuture().get()).hasRootCauseMessage("unusable");
+        assertThat(pipelined.beginInstall(source.meta()).received()).isZero();
+    }
+
+    @Test
+    void aTransferThatStallsIsDiscarded() {
+        fill();
+        SnapshotSource source = write();
+        copy(source, receiving.beginInstall(source.meta()), 1_000);
+
+        simulation.runFor(IncomingSnapshot.IDLE_TIMEOUT.dividedBy(2));
+        assertThat(receiving.beginInstall(source.meta()).received()).isEqualTo(1_000);
+        simulation.runFor(IncomingSnapshot.IDLE_TIMEOUT);
+        assertThat(receiving.beginInstall(source.meta()).received()).isZero();
+    }
+
+    /** Runs the loading lane's task on a thread of its own, and no other timer. */
+    private record StoppedTime(NodeRuntime runtime) implements NodeRuntime {
+        @Override
+        public Cancellable schedule(Lane lane, Duration delay, Runnable task) {
+            if (lane.name().equals("snapshot-load")) {
+                new Thread(task).start();
+            }
+            return () -> {};
+        }
+
+        @Override
+        public Clock clock() {
+            return runtime.clock();
+        }
+
+        @Override
+        public Lane lane(String name, int capacity) {
+            return runtime.lane(name, capacity);
+        }
+
+        @Override
+        public int parallelism() {
+            return 1;
+        }
+
+        @Override
+        public RandomGenerator random(String purpose) {
+            return runtime.random(purpose);
+        }
+
+        @Override
+        public RandomGenerator secureRandom() {
+            return runtime.secureRandom();
+        }
+
+        @Override
+        public Metrics metrics() {
+            return runtime.metrics();
+        }
+
+        @Override
+        public Path directory() {
+            return runtime.directory();
+        }
+
+        @Override
+        public void halt(String reason, Throwable cause) {
+            throw new AssertionError(reason, cause);
+        }
+    }
+
+    private void fillWithLargeRows(long bytes) {
+        for (int i = 0; i * 300_000L < bytes; i++) {
+            Bytes key = Bytes.wrap(ByteBuffer.allocate(4).putInt(i).array());
+            sender.apply(new WriteBatch().put(ROWS, key, Bytes.wrap(new byte[300_000])));
+        }
     }
 
     @Test
@@ -183,7 +355,7 @@ class SnapshotsTest {
 
     private <T> T await(CompletionStage<T> stage) {
         CompletableFuture<T> future = stage.toCompletableFuture();
-        simulation.settle();
+        simulation.runFor(Duration.ofMillis(100));
         assertThat(future).isDone();
         return future.join();
     }

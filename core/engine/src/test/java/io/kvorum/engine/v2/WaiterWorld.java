@@ -8,13 +8,13 @@ import io.kvorum.api.v2.KeyNode;
 import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.KeyExpiryRequest;
 import io.kvorum.api.v2pb.KeyWriteRequest;
-import io.kvorum.engine.snapshot.HeapSpools;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.EntryObserver;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.StateContext;
@@ -27,12 +27,15 @@ import io.kvorum.state.lease.LeaseObserver;
 import io.kvorum.state.lease.LeaseTable;
 import io.kvorum.state.snapshot.SnapshotReader;
 import io.kvorum.state.snapshot.SnapshotWriter;
-import io.kvorum.state.snapshot.SpoolFile;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
 import io.kvorum.tck.sim.disk.SimulatedStorageFactory;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,12 +108,14 @@ final class WaiterWorld {
 
     /** Takes the state of another member over while somebody may wait. */
     void takeOver(WaiterWorld other) {
-        SpoolFile spool = new HeapSpools().create("spool");
-        try (SnapshotWriter writer =
-                new SnapshotWriter(other.state.storage().snapshot(), other.state.schema(), spool)) {
-            writer.write(Integer.MAX_VALUE);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (StorageSnapshot view = other.state.storage().snapshot()) {
+            new SnapshotWriter(view, other.state.schema()).writeTo(bytes);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
-        try (LoadedRows rows = state.load(new SnapshotReader(spool, state.schema(), () -> false))) {
+        try (LoadedRows rows =
+                state.load(new SnapshotReader(new ByteArrayInputStream(bytes.toByteArray()), state.schema()))) {
             rows.install();
         }
         expiry.onReset();

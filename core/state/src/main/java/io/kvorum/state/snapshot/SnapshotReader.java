@@ -4,26 +4,28 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.state.schema.Schema;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CancellationException;
-import java.util.function.BooleanSupplier;
 
-/** Reads a spool row by row and checks every chunk before a row of it is given out. One thread; blocks. */
+/**
+ * Reads a snapshot row by row and checks every chunk before a row of it is given out. It does not read the row count and the digest at the
+ * end. One thread; blocks.
+ */
 public final class SnapshotReader implements SortedRows {
-    private final SpoolFile file;
+    private final InputStream in;
     private final Schema schema;
-    private final BooleanSupplier givenUp;
-    private long position = SnapshotFormat.MAGIC.length;
+    private long position;
     private ByteBuffer chunk = ByteBuffer.allocate(0);
     private Keyspace keyspace;
     private Bytes key;
     private Bytes value;
 
-    /** @param givenUp whether nobody wants the rest: the next chunk is not read then */
-    public SnapshotReader(SpoolFile file, Schema schema, BooleanSupplier givenUp) {
-        this.file = file;
+    /** @param in stays open; its failures are thrown as {@link UncheckedIOException} */
+    public SnapshotReader(InputStream in, Schema schema) {
+        this.in = in;
         this.schema = schema;
-        this.givenUp = givenUp;
     }
 
     @Override
@@ -59,25 +61,24 @@ public final class SnapshotReader implements SortedRows {
     }
 
     private boolean nextChunk() {
-        if (givenUp.getAsBoolean()) {
-            throw new CancellationException("loading the snapshot was canceled");
+        if (position == 0 && !read(SnapshotFormat.MAGIC.length).equals(ByteBuffer.wrap(SnapshotFormat.MAGIC))) {
+            throw new DamagedSnapshotException(
+                    "the snapshot has an unknown format: it is damaged, or was written by a newer release");
         }
-        ByteBuffer header = ByteBuffer.allocate(SnapshotFormat.CHUNK_HEADER_BYTES);
-        readFully(file, position, header);
+        long offset = position;
+        ByteBuffer header = read(SnapshotFormat.CHUNK_HEADER_BYTES);
         int length = header.getInt();
         if (length == 0) {
             return false;
         }
-        if (length < 0 || position + length > file.size()) {
+        if (length < 0) {
             throw new DamagedSnapshotException(
-                    "the snapshot chunk at offset " + position + " has the invalid length " + length);
+                    "the snapshot chunk at offset " + offset + " has the invalid length " + length);
         }
-        ByteBuffer payload = ByteBuffer.allocate(length);
-        readFully(file, position + SnapshotFormat.CHUNK_HEADER_BYTES, payload);
+        ByteBuffer payload = read(length);
         if (SnapshotFormat.checksum(payload) != header.getInt()) {
-            throw new DamagedSnapshotException("the snapshot chunk at offset " + position + " is damaged");
+            throw new DamagedSnapshotException("the snapshot chunk at offset " + offset + " is damaged");
         }
-        position += SnapshotFormat.CHUNK_HEADER_BYTES + length;
         chunk = payload;
         return true;
     }
@@ -89,15 +90,26 @@ public final class SnapshotReader implements SortedRows {
         return taken;
     }
 
-    /** Fills a buffer from a position on; fails if the file ends before. */
-    public static void readFully(SpoolFile file, long position, ByteBuffer target) {
-        int start = target.position();
-        while (target.hasRemaining()) {
-            if (file.read(position + target.position() - start, target) == 0) {
-                throw new DamagedSnapshotException(
-                        "the snapshot is truncated: it ends at offset " + file.size() + ", in the middle of a chunk");
+    private ByteBuffer read(int length) {
+        byte[] bytes;
+        int count;
+        try {
+            if (length <= SnapshotFormat.CHUNK_BYTES) {
+                bytes = new byte[length];
+                count = in.readNBytes(bytes, 0, length);
+            } else {
+                // The length may be damaged, so memory is allocated only for bytes that arrive.
+                bytes = in.readNBytes(length);
+                count = bytes.length;
             }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
         }
-        target.position(start);
+        position += count;
+        if (count < length) {
+            throw new DamagedSnapshotException(
+                    "the snapshot is truncated: it ends at offset " + position + ", in the middle of a chunk");
+        }
+        return ByteBuffer.wrap(bytes);
     }
 }

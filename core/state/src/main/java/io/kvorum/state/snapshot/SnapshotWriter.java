@@ -1,71 +1,64 @@
 package io.kvorum.state.snapshot;
 
-import io.kvorum.spi.Bytes;
-import io.kvorum.spi.storage.KeyRange;
-import io.kvorum.spi.storage.Keyspace;
-import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageSnapshot;
-import io.kvorum.state.schema.RowKind;
 import io.kvorum.state.schema.Schema;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.Iterator;
 
-/** Writes a frozen view of the rows into a spool, slice after slice. One thread at a time; blocks. */
-public final class SnapshotWriter implements AutoCloseable {
+/** Encodes a frozen view of the rows, piece by piece. One thread at a time; blocks. The caller closes the view. */
+public final class SnapshotWriter {
     private final StorageSnapshot view;
     private final Schema schema;
-    private final SpoolFile file;
-    private final Iterator<Keyspace> keyspaces;
     private final MessageDigest digest = SnapshotFormat.digest();
-    private ByteBuffer chunk = ByteBuffer.allocate(SnapshotFormat.CHUNK_HEADER_BYTES + SnapshotFormat.CHUNK_BYTES);
-    private Keyspace keyspace;
-    private RowKind kind;
-    private RowCursor cursor;
+    private SnapshotChunk.Start next = SnapshotChunk.Start.FIRST;
+    private boolean begun;
+    private boolean ended;
     private long rows;
     private long checksum;
 
-    /** @param view closed with this */
-    public SnapshotWriter(StorageSnapshot view, Schema schema, SpoolFile file) {
+    /**
+     * The magic number, a chunk, or the end of a snapshot.
+     *
+     * @param bytes not empty, and backed by an array
+     * @param start null unless this is a chunk
+     */
+    public record Piece(ByteBuffer bytes, SnapshotChunk.Start start) {
+        public void writeTo(OutputStream out) throws IOException {
+            out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+        }
+    }
+
+    public SnapshotWriter(StorageSnapshot view, Schema schema) {
         this.view = view;
         this.schema = schema;
-        this.file = file;
-        this.keyspaces = schema.keyspaces().iterator();
-        beginChunk();
     }
 
-    /** Goes on until about {@code bytes} more are written; false when that was the end. */
-    public boolean write(long bytes) {
-        if (file.size() == 0) {
-            append(ByteBuffer.wrap(SnapshotFormat.MAGIC));
+    /** The next piece, or null after the last one. */
+    public Piece next() {
+        if (!begun) {
+            begun = true;
+            digest.update(SnapshotFormat.MAGIC);
+            return new Piece(ByteBuffer.wrap(SnapshotFormat.MAGIC.clone()), null);
         }
-        long until = file.size() + bytes;
-        while (file.size() < until) {
-            if (cursor != null && cursor.next()) {
-                addRow(cursor.key(), cursor.value());
-            } else if (!nextKeyspace()) {
-                endChunk();
-                writeEnd();
-                return false;
+        while (next != null) {
+            SnapshotChunk.Start start = next;
+            SnapshotChunk chunk = SnapshotChunk.encode(view, schema, start);
+            next = chunk.next();
+            if (chunk.rows() > 0) {
+                rows += chunk.rows();
+                digest.update(chunk.bytes().duplicate());
+                return new Piece(chunk.bytes(), start);
             }
         }
-        return true;
+        return ended ? null : end();
     }
 
-    private boolean nextKeyspace() {
-        endKeyspace();
-        if (!keyspaces.hasNext()) {
-            return false;
-        }
-        keyspace = keyspaces.next();
-        cursor = view.scan(keyspace, KeyRange.ALL, false, Integer.MAX_VALUE);
-        return true;
-    }
-
-    private void endKeyspace() {
-        if (cursor != null) {
-            cursor.close();
-            cursor = null;
+    /** Writes all remaining pieces. */
+    public void writeTo(OutputStream out) throws IOException {
+        for (Piece piece = next(); piece != null; piece = next()) {
+            piece.writeTo(out);
         }
     }
 
@@ -74,60 +67,12 @@ public final class SnapshotWriter implements AutoCloseable {
         return checksum;
     }
 
-    /** Lets go of the view. */
-    @Override
-    public void close() {
-        endKeyspace();
-        view.close();
-    }
-
-    private void addRow(Bytes key, Bytes value) {
-        int size = 1 + 2 + key.length() + 4 + value.length();
-        if (chunk.position() > SnapshotFormat.CHUNK_HEADER_BYTES && size > chunk.remaining()) {
-            endChunk();
-        }
-        if (size > chunk.remaining()) {
-            chunk = ByteBuffer.allocate(SnapshotFormat.CHUNK_HEADER_BYTES + size);
-            beginChunk();
-        }
-        chunk.put((byte) kindOf(key).number());
-        chunk.putShort((short) key.length()).put(key.array(), key.offset(), key.length());
-        chunk.putInt(value.length()).put(value.array(), value.offset(), value.length());
-        rows++;
-    }
-
-    /** Rows of one kind follow one another. */
-    private RowKind kindOf(Bytes key) {
-        if (kind == null || !kind.keyspace().equals(keyspace) || !kind.hasKey(key)) {
-            kind = schema.kindOf(keyspace, key);
-        }
-        return kind;
-    }
-
-    private void beginChunk() {
-        chunk.clear().position(SnapshotFormat.CHUNK_HEADER_BYTES);
-    }
-
-    private void endChunk() {
-        int length = chunk.position() - SnapshotFormat.CHUNK_HEADER_BYTES;
-        if (length > 0) {
-            chunk.flip();
-            chunk.putInt(0, length);
-            chunk.putInt(4, SnapshotFormat.checksum(chunk.slice(SnapshotFormat.CHUNK_HEADER_BYTES, length)));
-            append(chunk);
-            beginChunk();
-        }
-    }
-
-    private void writeEnd() {
-        append(ByteBuffer.allocate(12).putInt(0).putLong(rows).flip());
+    private Piece end() {
+        ended = true;
+        ByteBuffer end = ByteBuffer.allocate(SnapshotFormat.END_BYTES).putInt(0).putLong(rows);
+        digest.update(end.array(), 0, end.position());
         byte[] sum = digest.digest();
-        file.append(ByteBuffer.wrap(sum));
         checksum = ByteBuffer.wrap(sum).getLong();
-    }
-
-    private void append(ByteBuffer bytes) {
-        digest.update(bytes.duplicate());
-        file.append(bytes);
+        return new Piece(end.put(sum).flip(), null);
     }
 }

@@ -1,6 +1,5 @@
 /**
- * The state as a file of logical rows: written once from a frozen view, read by any number of senders, taken over by
- * members with other backends.
+ * The state as a stream of logical rows, which members with any storage backend can load.
  *
  * <pre>
  * file   := magic (8 bytes) chunk* end

@@ -6,24 +6,21 @@ import io.kvorum.archive.format.ArchiveObject;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.snapshot.DamagedSnapshotException;
-import io.kvorum.state.snapshot.SnapshotFormat;
 import io.kvorum.state.snapshot.SnapshotReader;
-import io.kvorum.state.snapshot.SpoolFile;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
-import java.util.Arrays;
 
-/** Streams a base snapshot into a state. It stands in for a spool file, because {@link SnapshotReader} reads sequentially. */
-final class BaseRows implements SpoolFile {
-    private final InputStream in;
+/** Streams a base snapshot into a state, and reports the progress. */
+final class BaseRows extends FilterInputStream {
     private final ReplayListener listener;
+    private long position;
 
     private BaseRows(InputStream in, ReplayListener listener) {
-        this.in = in;
+        super(in);
         this.listener = listener;
     }
 
@@ -31,12 +28,7 @@ final class BaseRows implements SpoolFile {
     static void load(Archive archive, ArchiveObject base, ReplicatedState state, ReplayListener listener)
             throws IOException {
         try (InputStream in = archive.readBase(base)) {
-            if (!Arrays.equals(in.readNBytes(SnapshotFormat.MAGIC.length), SnapshotFormat.MAGIC)) {
-                throw new ArchiveException(
-                        "object " + base.name() + " is a snapshot of a newer release; use that release");
-            }
-            try (LoadedRows rows =
-                    state.load(new SnapshotReader(new BaseRows(in, listener), state.schema(), () -> false))) {
+            try (LoadedRows rows = state.load(new SnapshotReader(new BaseRows(in, listener), state.schema()))) {
                 in.transferTo(OutputStream.nullOutputStream()); // Verifies the last frames
                 rows.install();
             }
@@ -57,29 +49,14 @@ final class BaseRows implements SpoolFile {
     }
 
     @Override
-    public int read(long position, ByteBuffer target) {
+    public int read(byte[] target, int offset, int length) {
         try {
-            int count = in.readNBytes(target.array(), target.arrayOffset() + target.position(), target.remaining());
-            target.position(target.position() + count);
-            listener.loading(position + count);
+            int count = in.read(target, offset, length);
+            position += Math.max(0, count);
+            listener.loading(position);
             return count;
         } catch (IOException failure) {
             throw new UncheckedIOException(ArchiveException.describe(failure), failure);
         }
-    }
-
-    @Override
-    public long size() {
-        return Long.MAX_VALUE;
-    }
-
-    @Override
-    public void append(ByteBuffer bytes) {
-        throw new UnsupportedOperationException("a base snapshot is read-only");
-    }
-
-    @Override
-    public void delete() {
-        throw new UnsupportedOperationException("a base snapshot is read-only");
     }
 }

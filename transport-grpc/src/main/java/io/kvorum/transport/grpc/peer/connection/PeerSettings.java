@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param messageBytesMax longest message; longer ones are dropped by the sender and not read by the receiver
  * @param queueBytesMax bulk messages that wait for one member; beyond, they are dropped
- * @param snapshotBytesPerSecond limit of all snapshots that this member sends
+ * @param snapshotBytesPerSecond limit of all snapshots that this member sends; 0 leaves it to their sources
  */
 public record PeerSettings(int messageBytesMax, long queueBytesMax, long snapshotBytesPerSecond) {
     private static final long MEBIBYTE = 1024 * 1024;
@@ -29,11 +29,13 @@ public record PeerSettings(int messageBytesMax, long queueBytesMax, long snapsho
             "Maximum bytes queued for one peer; further messages are dropped and resent later.");
 
     static final ConfigKey<Long> SNAPSHOT_BYTES_PER_SECOND = ConfigKey.bytes(
-            "snapshot-bytes-per-second",
-            64 * MEBIBYTE,
-            64 * 1024,
-            64 * 1024 * MEBIBYTE,
-            "Maximum rate at which this member sends snapshots to its peers, in bytes per second.");
+                    "snapshot-bytes-per-second",
+                    0,
+                    0,
+                    64 * 1024 * MEBIBYTE,
+                    "Maximum rate at which this member sends snapshots to its peers, in bytes per second; with 0, Raft adapts the rate"
+                            + " to the latency of writes, from 64 MiB/s to 1 GiB/s, and other consensus plug-ins send 64 MiB/s.")
+            .withCheck(rate -> rate == 0 || rate >= 64 * 1024, "must be 0 or at least 65536");
 
     public static final List<ConfigKey<?>> KEYS =
             List.of(MESSAGE_BYTES_MAX, QUEUE_BYTES_MAX, SNAPSHOT_BYTES_PER_SECOND);

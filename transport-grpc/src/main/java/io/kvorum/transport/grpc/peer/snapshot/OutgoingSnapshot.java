@@ -265,7 +265,7 @@ final class OutgoingSnapshot {
             }
             call.sendMessage(SnapshotPart.chunk(next, content));
             next += content.length();
-            long wait = snapshots.pace().sent(content.length());
+            long wait = snapshots.pace().sent(content.length(), source.bytesPerSecond());
             if (wait > 0) {
                 pause(wait);
             } else {

@@ -17,6 +17,7 @@ import io.kvorum.spi.wal.WalDecorator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
@@ -112,6 +113,11 @@ final class PlantedStateBugs {
                     @Override
                     public int read(long position, ByteBuffer target) {
                         return source.read(position, target);
+                    }
+
+                    @Override
+                    public OptionalLong bytesPerSecond() {
+                        return source.bytesPerSecond();
                     }
 
                     @Override

@@ -16,6 +16,7 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.wal.WalDecorator;
 import io.kvorum.spi.wal.WriteAheadLog;
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -58,6 +59,11 @@ final class WrongRaftSnapshots {
             @Override
             public int read(long position, ByteBuffer target) {
                 return source.read(position, target);
+            }
+
+            @Override
+            public OptionalLong bytesPerSecond() {
+                return source.bytesPerSecond();
             }
 
             @Override

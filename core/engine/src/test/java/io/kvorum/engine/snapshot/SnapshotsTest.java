@@ -14,6 +14,8 @@ import io.kvorum.spi.consensus.SnapshotSource;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.LaneKind;
+import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.KeyRange;
@@ -265,6 +267,16 @@ class SnapshotsTest {
         @Override
         public Lane lane(String name, int capacity) {
             return runtime.lane(name, capacity);
+        }
+
+        @Override
+        public Lane lane(String name, int capacity, LaneKind kind) {
+            return runtime.lane(name, capacity, kind);
+        }
+
+        @Override
+        public MemoryBudget clientMemory() {
+            return runtime.clientMemory();
         }
 
         @Override

@@ -13,6 +13,7 @@ import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.RevisionBytes;
+import io.kvorum.state.mvcc.row.RowMeter;
 import io.kvorum.state.mvcc.row.RowReader;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
@@ -87,10 +88,17 @@ final class HistoryReader {
             return null;
         }
         while (true) {
-            ReadView view = store.view();
+            long since = store.epoch().await();
+            ReadView view = new PublishedView(store, store.publishedRevision(), since, RowMeter.NONE);
             try {
                 Selection selection = view.select(KeyInterval.single(key), revision, false, 1);
-                return selection.size() == 0 ? null : view.rows(selection).get(0);
+                if (selection.size() == 0) {
+                    return null;
+                }
+                return MvccStore.present(store.readable(
+                        revision,
+                        since,
+                        () -> store.rowReader().rowOnce(selection.modRevision(0), selection.subRevision(0))));
             } catch (KvorumException failure) {
                 if (view.isReplaced()) {
                     continue;

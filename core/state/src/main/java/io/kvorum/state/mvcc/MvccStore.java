@@ -55,6 +55,7 @@ public final class MvccStore implements History {
     private final Compaction compaction;
     private final KeyHasher hasher;
     private final HistoryReader historyReader;
+    private final PagedSelections pages = new PagedSelections(this);
 
     private volatile long published = FIRST_REVISION;
     private volatile long publishedCompactRevision = NEVER_COMPACTED;
@@ -354,6 +355,10 @@ public final class MvccStore implements History {
     /** Fetches rows for readers. */
     RowReader rowReader() {
         return rowReader;
+    }
+
+    PagedSelections pages() {
+        return pages;
     }
 
     PendingRows pending() {

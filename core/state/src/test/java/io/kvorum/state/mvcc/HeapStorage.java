@@ -18,10 +18,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Rows in memory, for tests of the layers above a storage. */
 public final class HeapStorage implements StorageBackend {
     private final Map<String, NavigableMap<Bytes, Bytes>> keyspaces = new ConcurrentHashMap<>();
+
+    private final AtomicLong rowsRead = new AtomicLong();
+
+    /** Rows that lookups and cursors have returned. */
+    public long rowsRead() {
+        return rowsRead.get();
+    }
 
     /** The rows of a keyspace. */
     public NavigableMap<Bytes, Bytes> rows(Keyspace keyspace) {
@@ -46,6 +54,7 @@ public final class HeapStorage implements StorageBackend {
 
     @Override
     public Bytes get(Keyspace keyspace, Bytes key) {
+        rowsRead.incrementAndGet();
         return rows(keyspace).get(key);
     }
 
@@ -86,7 +95,7 @@ public final class HeapStorage implements StorageBackend {
         // Holds nothing but memory.
     }
 
-    private static final class Cursor implements RowCursor {
+    private final class Cursor implements RowCursor {
         private final Iterator<Map.Entry<Bytes, Bytes>> rows;
         private int left;
         private Map.Entry<Bytes, Bytes> row;
@@ -102,6 +111,7 @@ public final class HeapStorage implements StorageBackend {
                 return false;
             }
             left--;
+            rowsRead.incrementAndGet();
             row = rows.next();
             return true;
         }

@@ -96,8 +96,20 @@ public final class Selection {
         return Math.max(1, leavesSeen);
     }
 
+    /**
+     * Completes a selection made by {@link #first}.
+     *
+     * @param total keys in an interval with the same end and an earlier start
+     * @param skipped has counted the keys between the two starts
+     */
+    public void deriveCount(long total, Selection skipped) {
+        count = total - skipped.count;
+        leavesSeen += skipped.leavesSeen;
+    }
+
     /** As {@link #ascending}, but it ends at the limit and does not count what lies behind. */
     public boolean first(IndexLeaf leaf, byte[] order, int from, int to) {
+        leavesSeen++;
         for (int i = from; i < to && size < limit; i++) {
             visit(leaf, order[i]);
         }

@@ -26,6 +26,15 @@ public final class RowReader {
     /** A scan may meet so many rows per row that is wanted. */
     private static final int SCAN_ROWS_PER_WANTED = 4;
 
+    /**
+     * A larger row is cached only if it was read alone. The large rows of a list would pass through the cache just long enough to be
+     * promoted to the old generation, and cause full collections.
+     */
+    private static final int LISTED_ROW_BYTES_MAX = 2_048;
+
+    /** A read without values fetches at most this many rows at once, to drop their values. */
+    private static final int STRIPPED_ROWS_MAX = 64;
+
     private final StorageBackend backend;
     private final RowCache written;
     private final FetchedRows fetched;
@@ -70,6 +79,13 @@ public final class RowReader {
     private ByteString remembered(long main, int sub) {
         ByteString row = written.get(main, sub);
         return row == null ? fetched.get(main, sub) : row;
+    }
+
+    /** One row that is unlikely to be read again, and so is not added to the cache; null if it is gone. */
+    public ByteString rowOnce(long main, int sub) {
+        ByteString row = remembered(main, sub);
+        Bytes stored = row == null ? backend.get(EngineRows.KEYS, RevisionBytes.of(main, sub)) : null;
+        return stored == null ? row : view(stored);
     }
 
     /** One row, or null if it is gone. */
@@ -141,7 +157,7 @@ public final class RowReader {
             fetchScattered(rows, scattered, scatteredIndexes, meter);
         }
         for (int index : ordered) {
-            if (rows[index] != null) {
+            if (rows[index] != null && rows[index].size() <= LISTED_ROW_BYTES_MAX) {
                 fetched.put(selection.modRevision(index), selection.subRevision(index), rows[index]);
             }
         }
@@ -209,35 +225,67 @@ public final class RowReader {
         return RevisionBytes.of(selection.modRevision(index), selection.subRevision(index));
     }
 
-    /** The pairs without value and lease, or null if one is gone. */
+    /** The pairs without value and lease, or null if one is gone. Fetches only the rows of keys that have changed since. */
     public List<ByteString> rowsWithoutValue(Selection selection, PendingRows pending, RowMeter meter) {
-        List<ByteString> rows = indexed(selection, meter);
-        return rows == null ? stripped(rows(selection, pending, meter)) : rows;
+        meter.expect(selection.size());
+        ByteString[] rows = new ByteString[selection.size()];
+        int[] missing = new int[Math.min(rows.length, STRIPPED_ROWS_MAX)];
+        int missingCount = 0;
+        FoundRevision newest = new FoundRevision();
+        for (int i = 0; i < rows.length; i++) {
+            rows[i] = knownWithoutValue(selection, i, pending, newest);
+            if (rows[i] == null) {
+                missing[missingCount++] = i;
+            } else {
+                meter.add(rows[i].size());
+            }
+            if (missingCount == missing.length || (missingCount > 0 && i == rows.length - 1)) {
+                if (!fetchWithoutValue(selection, rows, Arrays.copyOf(missing, missingCount), meter)) {
+                    return null;
+                }
+                missingCount = 0;
+            }
+        }
+        return List.of(rows);
+    }
+
+    /** Returns false if a row is gone. */
+    private boolean fetchWithoutValue(Selection selection, ByteString[] rows, int[] missing, RowMeter meter) {
+        fetch(selection, rows, missing, RowMeter.NONE);
+        for (int index : missing) {
+            if (rows[index] == null) {
+                return false;
+            }
+            rows[index] = stripped(rows[index]);
+            meter.add(rows[index].size());
+        }
+        return true;
     }
 
     /** The pairs without value and lease, or null if one of them is neither in the index nor in the cache. */
     public List<ByteString> cachedWithoutValue(Selection selection, PendingRows pending) {
-        List<ByteString> rows = indexed(selection, RowMeter.NONE);
-        return rows == null ? stripped(cached(selection, pending)) : rows;
-    }
-
-    /** The pairs as the index knows them, or null if it does not: it knows the newest pair of each key. */
-    private static List<ByteString> indexed(Selection selection, RowMeter meter) {
-        meter.expect(selection.size());
         ByteString[] rows = new ByteString[selection.size()];
         FoundRevision newest = new FoundRevision();
         for (int i = 0; i < rows.length; i++) {
-            IndexLeaf leaf = selection.leaf(i);
-            int slot = selection.slot(i);
-            if (leaf == null
-                    || !leaf.find(slot, Long.MAX_VALUE, newest)
-                    || compare(selection, i, newest.main, newest.sub) != 0) {
+            rows[i] = knownWithoutValue(selection, i, pending, newest);
+            if (rows[i] == null) {
                 return null;
             }
-            rows[i] = withoutValue(leaf.keyBytes(slot), newest.createRevision, newest.main, newest.version);
-            meter.add(rows[i].size());
         }
         return List.of(rows);
+    }
+
+    /** A pair from the index, which knows the newest pair of each key, or else from the cache; null if it is in neither. */
+    private ByteString knownWithoutValue(Selection selection, int index, PendingRows pending, FoundRevision newest) {
+        IndexLeaf leaf = selection.leaf(index);
+        int slot = selection.slot(index);
+        if (leaf != null
+                && leaf.find(slot, Long.MAX_VALUE, newest)
+                && compare(selection, index, newest.main, newest.sub) == 0) {
+            return withoutValue(leaf.keyBytes(slot), newest.createRevision, newest.main, newest.version);
+        }
+        ByteString row = remembered(selection.modRevision(index), selection.subRevision(index), pending);
+        return row == null ? null : stripped(row);
     }
 
     private static ByteString withoutValue(ByteString key, long createRevision, long modRevision, long version) {
@@ -245,14 +293,7 @@ public final class RowReader {
                 Rows.encode(key, createRevision, modRevision, version, ByteString.EMPTY, 0));
     }
 
-    private static List<ByteString> stripped(List<ByteString> rows) {
-        if (rows == null) {
-            return null;
-        }
-        List<ByteString> result = new ArrayList<>(rows.size());
-        for (ByteString row : rows) {
-            result.add(withoutValue(Rows.key(row), Rows.createRevision(row), Rows.modRevision(row), Rows.version(row)));
-        }
-        return result;
+    private static ByteString stripped(ByteString row) {
+        return withoutValue(Rows.key(row), Rows.createRevision(row), Rows.modRevision(row), Rows.version(row));
     }
 }

@@ -13,6 +13,7 @@ import io.kvorum.state.mvcc.History;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +31,9 @@ import java.util.function.Supplier;
 final class CatchUp {
     /** Revisions that may be walked on the watch lane itself. */
     private static final int SHORT_WALK = 64;
+
+    /** The same for a watcher that lacks only what was written during its last walk, which under load is more than a short walk. */
+    private static final int FINAL_WALK = 1_000;
 
     /** Different wishes that one walk serves. */
     private static final int GROUPS_MAX = 256;
@@ -89,6 +93,7 @@ final class CatchUp {
     /** Takes a watcher that stands in no index; its {@code next} says from where on. */
     void add(Watcher watcher) {
         watcher.state = Watcher.State.LAGGING;
+        watcher.reachedEnd = false;
         lagging++;
         ready.add(watcher);
     }
@@ -134,6 +139,7 @@ final class CatchUp {
         Map<CatchUpGroup.Key, CatchUpGroup> groups = new LinkedHashMap<>();
         ArrayDeque<Watcher> later = new ArrayDeque<>();
         long from = 0;
+        int onLaneMax = SHORT_WALK;
         for (Watcher watcher = ready.poll(); watcher != null; watcher = ready.poll()) {
             if (watcher.state != Watcher.State.LAGGING) {
                 continue;
@@ -144,6 +150,7 @@ final class CatchUp {
             }
             if (groups.isEmpty()) {
                 from = watcher.next;
+                onLaneMax = watcher.reachedEnd ? FINAL_WALK : SHORT_WALK;
             }
             CatchUpGroup.Key key = new CatchUpGroup.Key(watcher.interval, watcher.form, watcher.next);
             boolean near = watcher.next >= from && watcher.next - from < CatchUpRead.WINDOW;
@@ -158,7 +165,7 @@ final class CatchUp {
             return;
         }
         CatchUpRead walk = new CatchUpRead(history, groups.values(), limits);
-        if (history.publishedRevision() - from < SHORT_WALK) {
+        if (history.publishedRevision() - from < onLaneMax) {
             walk.run();
             finish(walk);
         } else {
@@ -180,7 +187,11 @@ final class CatchUp {
 
     private void finish(CatchUpRead walk) {
         Header base = header.get();
-        for (CatchUpGroup group : walk.groups()) {
+        // A group that the walk has not reached is queued first, or it would wait for all watchers behind it to catch
+        // up.
+        List<CatchUpGroup> groups = new ArrayList<>(walk.groups());
+        groups.sort(Comparator.comparing(group -> group.through() >= group.next()));
+        for (CatchUpGroup group : groups) {
             EncodedEvents block = null;
             String failure = "";
             try {
@@ -204,6 +215,7 @@ final class CatchUp {
                 } else if (!block.isEmpty() && !watcher.session.sendEvents(watcher, groupHeader, block)) {
                     parkOrStarve(watcher);
                 } else {
+                    watcher.reachedEnd = walk.reachedEnd(group);
                     advance(watcher, group.through() + 1);
                 }
             }

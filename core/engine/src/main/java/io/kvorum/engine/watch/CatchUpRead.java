@@ -12,8 +12,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * One bounded walk through history for several groups at once: over at most {@value #WINDOW} revisions, until each group
- * has an answer full of events, or the bytes read reach their bound. Runs once, on the lane for catching up, or on the
+ * One bounded walk through history for several groups at once: over at most {@value #WINDOW} revisions, until a group
+ * has an answer full of events, or the bytes read reach their bound. To go on for the others would make that group wait, and read the same
+ * rows again. Runs once, on the lane for catching up, or on the
  * watch lane when it is short.
  */
 final class CatchUpRead {
@@ -21,7 +22,11 @@ final class CatchUpRead {
     static final int WINDOW = 10_000;
 
     private static final int CHUNK_REVISIONS = 1_000;
-    private static final int CHUNK_CHANGES_MIN = 64;
+    private static final int CHUNK_CHANGES_MIN = 16;
+
+    /** The rest of a chunk is read in vain when an answer is full, so a chunk is a small part of an answer. */
+    private static final int CHUNK_BYTES = 128 * 1024;
+
     private static final int CHUNK_CHANGES_MAX = 8_192;
 
     private final History history;
@@ -29,6 +34,7 @@ final class CatchUpRead {
     private final WatchLimits limits;
     private long published;
     private long bytes;
+    private boolean stopped;
     private int chunkChanges = CHUNK_CHANGES_MIN;
 
     CatchUpRead(History history, Collection<CatchUpGroup> groups, WatchLimits limits) {
@@ -49,11 +55,16 @@ final class CatchUpRead {
         return Math.max(published, group.through());
     }
 
+    /** Whether the group has all events that were published when the walk began. */
+    boolean reachedEnd(CatchUpGroup group) {
+        return group.through() >= published;
+    }
+
     void run() {
         published = history.publishedRevision();
         long cursor = start();
         long end = Math.min(cursor + WINDOW - 1, published);
-        while (cursor <= end && bytes < limits.catchUpBytesMax() && anyOpen()) {
+        while (cursor <= end && bytes < limits.catchUpBytesMax() && !stopped) {
             cursor = readChunk(cursor, end);
         }
         for (CatchUpGroup group : groups) {
@@ -77,15 +88,6 @@ final class CatchUpRead {
         return first;
     }
 
-    private boolean anyOpen() {
-        for (CatchUpGroup group : groups) {
-            if (group.isOpen()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Returns where to go on. */
     private long readChunk(long cursor, long end) {
         List<RevisionChanges> chunk;
@@ -103,14 +105,14 @@ final class CatchUpRead {
         }
         long before = bytes;
         long next = cursor;
-        for (int i = 0; i < chunk.size() && next <= end; i++) {
+        for (int i = 0; i < chunk.size() && next <= end && !stopped; i++) {
             collect(chunk.get(i));
             next = chunk.get(i).revision() + 1;
         }
         // The first chunk is small, because its rows may be large.
-        if (bytes - before < limits.catchUpBytesMax() / 8) {
-            chunkChanges = Math.min(chunkChanges * 4, CHUNK_CHANGES_MAX);
-        }
+        long fitting = (long) chunkChanges * CHUNK_BYTES / Math.max(1, bytes - before);
+        chunkChanges =
+                (int) Math.max(CHUNK_CHANGES_MIN, Math.min(fitting, Math.min(4 * chunkChanges, CHUNK_CHANGES_MAX)));
         return next;
     }
 
@@ -134,6 +136,7 @@ final class CatchUpRead {
         for (CatchUpGroup group : groups) {
             if (group.isOpen() && group.next() <= changes.revision()) {
                 group.collect(encoder, limits.fragmentBytes());
+                stopped |= !group.isOpen();
             }
         }
         for (Change change : changes.changes()) {

@@ -29,6 +29,9 @@ final class Watcher {
     State state = State.CLOSED;
     /** Every matching revision below has been sent, or is none of this watcher's. */
     long next;
+
+    /** Whether its last catch-up read came to the end of the history. */
+    boolean reachedEnd;
     /** Whether no event was sent since the last progress tick (R183). */
     boolean quiet = true;
     /** Where it stands in the index. */

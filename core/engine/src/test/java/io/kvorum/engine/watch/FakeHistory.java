@@ -20,6 +20,10 @@ final class FakeHistory implements History {
     private long published = 1;
     private long compacted = -1;
     private int scans;
+    private int revisionsRead;
+
+    /** Runs at the end of each {@link #changesSince}. */
+    Runnable afterRead = () -> {};
 
     /** Publishes one revision of puts ({@code key=value}) and deletions ({@code -key}). */
     synchronized RevisionChanges commit(String... operations) {
@@ -71,6 +75,10 @@ final class FakeHistory implements History {
         return new ArrayList<>(revisions.values());
     }
 
+    synchronized int revisionsRead() {
+        return revisionsRead;
+    }
+
     synchronized int scans() {
         return scans;
     }
@@ -100,6 +108,8 @@ final class FakeHistory implements History {
             found.add(revision);
             changes += revision.changes().size();
         }
+        revisionsRead += found.size();
+        afterRead.run();
         return found;
     }
 

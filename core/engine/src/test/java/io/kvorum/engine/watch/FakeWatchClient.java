@@ -126,6 +126,7 @@ final class FakeWatchClient implements Sink<WatchAnswer> {
 
     @Override
     public boolean isReady() {
+        signalOwed |= room == 0;
         return room > 0;
     }
 

@@ -5,7 +5,6 @@ import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.stream.StreamBacklog;
-import java.util.ArrayDeque;
 
 /**
  * The way of one stream's answers from the watch lane to its sink, in order and counted.
@@ -19,7 +18,7 @@ public final class StreamOutbox {
     private static final int CONTROL_BYTES = 256;
 
     /** Estimated heap of a response with events, besides the events themselves. */
-    private static final int ENVELOPE_BYTES = 128;
+    private static final int ENVELOPE_BYTES = 256;
 
     private final Sink<WatchAnswer> sink;
     private final HomeDelivery home;
@@ -43,8 +42,7 @@ public final class StreamOutbox {
 
     private volatile long takenBytes;
     private volatile long envelopeBytes;
-    private final ArrayDeque<WatchAnswer> refused = new ArrayDeque<>();
-    private final ArrayDeque<Integer> refusedCharges = new ArrayDeque<>();
+    private final UnsentResponses refused = new UnsentResponses(this::countRefused);
     private boolean ended;
 
     /** @param onRoom runs on the home executor when there is room again after {@link #awaitRoom} */
@@ -145,33 +143,27 @@ public final class StreamOutbox {
             memory.give(charge);
             return;
         }
-        offerRefused();
+        refused.offerTo(sink);
         if (answer == null) {
             KvorumException failure = end;
             // Answers submitted before the end came here before it, so nothing is cut off but what the sink refused.
             if (failure != null) {
                 ended = true;
-                refused.clear();
+                memory.give(refused.clear());
                 chargeEnvelopes(-envelopeBytes);
-                refusedCharges.forEach(memory::give);
-                refusedCharges.clear();
                 sink.fail(failure);
             }
         } else if (refused.isEmpty() && sink.offer(answer)) {
             count(answer, charge);
         } else {
             chargeEnvelopes(envelopeBytes(answer));
-            refused.add(answer);
-            refusedCharges.add(charge);
+            refused.add(answer, charge);
         }
     }
 
-    private void offerRefused() {
-        while (!refused.isEmpty() && sink.offer(refused.peek())) {
-            WatchAnswer answer = refused.poll();
-            chargeEnvelopes(-envelopeBytes(answer));
-            count(answer, refusedCharges.poll());
-        }
+    private void countRefused(WatchAnswer answer, int charge) {
+        chargeEnvelopes(-envelopeBytes(answer));
+        count(answer, charge);
     }
 
     private static int envelopeBytes(WatchAnswer answer) {

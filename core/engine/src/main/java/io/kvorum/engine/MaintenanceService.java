@@ -143,7 +143,7 @@ final class MaintenanceService implements Maintenance {
     @Override
     public void hashKv(RequestContext context, HashKVRequest request, Reply<HashKVResponse> reply) {
         calls.admit(context, request, reply, caller -> {
-            if (!lanes.offer(() -> computeHashKv(request, reply))) {
+            if (!lanes.offerScan(() -> computeHashKv(request, reply))) {
                 reply.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
             }
         });

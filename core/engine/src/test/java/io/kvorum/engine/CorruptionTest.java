@@ -215,6 +215,28 @@ class CorruptionTest {
         assertThat(compactionHash(world, 1, 1_000)).isEqualTo(compactionHash(world, 3, 1_000));
     }
 
+    @Test
+    void r314_aLargeStorageIsHashedByCompactionsOnlyForTheCheck() {
+        assertThat(largeCompactionHash(OFF).getCompactRevision())
+                .as("computed now")
+                .isEqualTo(30);
+        assertThat(largeCompactionHash(Duration.ofMinutes(1)).getCompactRevision())
+                .as("remembered")
+                .isEqualTo(-1);
+    }
+
+    private static HashKVResponse largeCompactionHash(Duration checkInterval) {
+        Upkeep upkeep = new Upkeep(Duration.ofSeconds(5), false, OFF, checkInterval, false);
+        EngineWorld world = EngineWorld.of(1, config -> EngineWorld.withUpkeep(config, upkeep));
+        String value = "x".repeat(1_000_000);
+        for (int i = 0; i < 35; i++) {
+            put(world, 1, "key", value);
+        }
+        begin(world, 30);
+        world.run(Duration.ofSeconds(1));
+        return compactionHash(world, 1, 30);
+    }
+
     private static void begin(EngineWorld world, long revision) {
         world.call(
                 world.node(1).service(Kv.class)::compact,

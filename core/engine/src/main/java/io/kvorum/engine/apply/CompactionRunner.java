@@ -18,6 +18,9 @@ import java.util.List;
  * for it. Apply lane, but for the hash of the history, which is computed on a read lane before the first step (R314).
  */
 final class CompactionRunner {
+    /** The hash reads every value, so a larger storage computes it only for the compaction hash check. */
+    private static final long ALWAYS_HASHED_BYTES_MAX = 32L << 20;
+
     private final EngineConfig config;
     private final NodeRuntime runtime;
     private final Lane lane;
@@ -74,7 +77,7 @@ final class CompactionRunner {
     /** Each compaction is hashed before anything of it is removed, also one that comes while an older one is under way. */
     private void step() {
         if (store.lacksCompactionHashes()) {
-            if (readLanes.offer(this::hash)) {
+            if (isHashWanted() && readLanes.offerScan(this::hash)) {
                 return;
             }
             // HashKV at its revision computes a fresh hash.
@@ -89,6 +92,11 @@ final class CompactionRunner {
             answerWaiters();
             onFinished.run();
         }
+    }
+
+    private boolean isHashWanted() {
+        return !config.upkeep().compactionHashInterval().isZero()
+                || backend.stats().inUse() <= ALWAYS_HASHED_BYTES_MAX;
     }
 
     /** On a read lane. */

@@ -10,7 +10,7 @@ import java.util.List;
 public record Hashing(MvccStore store, ReadLanes lanes, HashMeters meters) {
     /** Runs a task that computes hashes; false if there is too much to do. */
     boolean offer(Runnable task) {
-        return lanes.offer(task);
+        return lanes.offerScan(task);
     }
 
     /**

@@ -30,7 +30,7 @@ public record BackendHash(
 
     private void freeze(IntConsumer hash, Consumer<KvorumException> onRefusal) {
         StorageSnapshot view = backend.snapshot();
-        boolean accepted = lanes.offer(() -> {
+        boolean accepted = lanes.offerScan(() -> {
             try (view) {
                 hash.accept(meters.ofRows(() -> RowHash.of(view, keyspaces)));
             }

@@ -17,6 +17,7 @@ public final class ReadLanes {
 
     private final NodeRuntime runtime;
     private final Lane[] lanes;
+    private final Lane scans;
     private final AtomicInteger turn = new AtomicInteger();
 
     public ReadLanes(NodeRuntime runtime) {
@@ -25,11 +26,17 @@ public final class ReadLanes {
         for (int i = 0; i < lanes.length; i++) {
             lanes[i] = runtime.lane("read-" + i, CAPACITY);
         }
+        scans = runtime.lane("read-scan", CAPACITY);
     }
 
     /** Runs the task on some lane after a while. Any thread. */
     Cancellable schedule(Duration delay, Runnable task) {
         return runtime.schedule(lanes[0], delay, task);
+    }
+
+    /** Runs a task that reads the whole storage, on a lane where no range waits behind it; false if that is full. Any thread. */
+    public boolean offerScan(Runnable task) {
+        return scans.offer(task);
     }
 
     /** Runs the task on some lane; false if all are full. Any thread. */

@@ -271,6 +271,11 @@ final class JournalConsensus implements Consensus {
     }
 
     @Override
+    public boolean needsQuorum() {
+        return false;
+    }
+
+    @Override
     public List<String> troubles() {
         String trouble = components.map(started -> started.loop().trouble()).orElse("");
         if (!trouble.isEmpty()) {

@@ -10,6 +10,7 @@ import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.consensus.EntryReader;
+import io.kvorum.spi.consensus.ExternalIdentity;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
@@ -117,6 +118,11 @@ final class WrongParts {
                 @Override
                 public boolean allowsSecondLife() {
                     return factory.allowsSecondLife();
+                }
+
+                @Override
+                public Optional<ExternalIdentity> identify(Config config, List<String> peerUrls, boolean mayFound) {
+                    return factory.identify(config, peerUrls, mayFound);
                 }
 
                 @Override

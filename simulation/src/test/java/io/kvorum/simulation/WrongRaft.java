@@ -11,6 +11,7 @@ import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.consensus.EntryReader;
+import io.kvorum.spi.consensus.ExternalIdentity;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
@@ -149,6 +150,11 @@ abstract class WrongRaft extends ClusterConsensusContract {
         @Override
         public boolean allowsSecondLife() {
             return right.allowsSecondLife();
+        }
+
+        @Override
+        public Optional<ExternalIdentity> identify(Config config, List<String> peerUrls, boolean mayFound) {
+            return right.identify(config, peerUrls, mayFound);
         }
 
         @Override

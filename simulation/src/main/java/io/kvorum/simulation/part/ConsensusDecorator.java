@@ -65,6 +65,11 @@ public class ConsensusDecorator implements Consensus {
     }
 
     @Override
+    public boolean needsQuorum() {
+        return consensus.needsQuorum();
+    }
+
+    @Override
     public ReplicationStatistics replication() {
         return consensus.replication();
     }

@@ -67,6 +67,16 @@ public interface Consensus extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Whether the cluster needs a majority of its voting members to serve. If not, the server does not reject membership changes for
+     * endangering a quorum. Constant, and available before {@link #start}.
+     *
+     * @since 1.4
+     */
+    default boolean needsQuorum() {
+        return true;
+    }
+
     /** What replication was like so far, for people who look at it; cheap, never blocks. */
     default ReplicationStatistics replication() {
         return ReplicationStatistics.NONE;

@@ -5,6 +5,7 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.wal.WalOpener;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What the server lends a consensus algorithm. */
 public interface ConsensusContext {
@@ -16,6 +17,16 @@ public interface ConsensusContext {
     long clusterId();
 
     Bootstrap bootstrap();
+
+    /**
+     * The peer URLs that this process advertises, for an algorithm that adds its members itself. They may differ from those in the
+     * membership.
+     *
+     * @since 1.4
+     */
+    default List<String> peerUrls() {
+        return List.of();
+    }
 
     /**
      * To be called before others rely on this member for the first time (CON-12): from then on it is not started without its

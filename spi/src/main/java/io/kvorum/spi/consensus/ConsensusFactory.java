@@ -2,6 +2,8 @@ package io.kvorum.spi.consensus;
 
 import io.kvorum.spi.ComponentFactory;
 import io.kvorum.spi.Experimental;
+import io.kvorum.spi.config.Config;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,6 +28,21 @@ public interface ConsensusFactory extends ComponentFactory<Consensus, ConsensusC
      */
     default boolean allowsSecondLife() {
         return false;
+    }
+
+    /**
+     * Supplies the identity of a new member, for an algorithm that keeps its cluster in an external system (CON-14). The server calls
+     * it before {@link #create}, unless the data directory has completed a first start or the settings list the founders of a new
+     * cluster. The member then starts with {@link Bootstrap.Join}. Starting thread; may block.
+     *
+     * @param peerUrls the URLs that the member advertises
+     * @param mayFound whether to create the cluster if the external system has none
+     * @return empty if the algorithm does not supply identities
+     * @throws io.kvorum.spi.ComponentException if the external system is unavailable, or has no cluster and none may be created
+     * @since 1.4
+     */
+    default Optional<ExternalIdentity> identify(Config config, List<String> peerUrls, boolean mayFound) {
+        return Optional.empty();
     }
 
     /**

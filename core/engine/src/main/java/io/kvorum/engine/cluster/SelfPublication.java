@@ -8,6 +8,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.cluster.ClusterState;
+import io.kvorum.state.cluster.ClusterView;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.time.Duration;
@@ -29,6 +30,7 @@ public final class SelfPublication implements Component {
     private final KnownLeader leader;
     private final Proposals proposals;
     private final CompletableFuture<Void> published = new CompletableFuture<>();
+    private ClusterView lastPublished = ClusterView.EMPTY;
     private boolean retryScheduled;
 
     public SelfPublication(
@@ -62,14 +64,18 @@ public final class SelfPublication implements Component {
     }
 
     private void onProgress() {
-        if (published.isDone()) {
+        ClusterView view = cluster.view();
+        if (view == lastPublished) {
             return;
         }
-        Optional<Member> self = cluster.view().find(config.member().id());
+        Optional<Member> self = view.find(config.member().id());
         if (!leader.isKnown() || self.isEmpty()) {
             return;
         }
-        if (isWhatWeWant(self.get())) {
+        // A member that consensus has dropped and added again has lost its attributes
+        if (isWhatWeWant(self.get())
+                || published.isDone() && !self.get().getName().isEmpty()) {
+            lastPublished = view;
             published.complete(null);
         } else {
             proposeAttributes();

@@ -72,6 +72,7 @@ public final class LeaderChanges implements PeerReceiver {
     /** Names who takes changes, and who tells that everything committed is applied. Once, before consensus starts. */
     public void start(Consensus algorithm, ReadGate readGate) {
         consensus = algorithm;
+        quorum.start(algorithm);
         gate = readGate;
     }
 

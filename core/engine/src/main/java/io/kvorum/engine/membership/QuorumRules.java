@@ -4,6 +4,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.peer.PeerState;
 import io.kvorum.spi.peer.PeerTransport;
@@ -24,6 +25,7 @@ public final class QuorumRules {
     private final MemberId self;
     private final PeerTransport peers;
     private final Clock clock;
+    private volatile boolean needsQuorum = true;
 
     public QuorumRules(MemberId self, PeerTransport peers, Clock clock) {
         this.self = self;
@@ -31,8 +33,16 @@ public final class QuorumRules {
         this.clock = clock;
     }
 
+    /** Disables the check if the algorithm needs no quorum. Once, before consensus starts. */
+    public void start(Consensus consensus) {
+        needsQuorum = consensus.needsQuorum();
+    }
+
     /** @throws KvorumException if the change is too dangerous now */
     void check(ClusterView view, MembershipChange change) {
+        if (!needsQuorum) {
+            return;
+        }
         if (change instanceof MembershipChange.Add add) {
             checkAddition(view, add.member().learner());
         } else if (change instanceof MembershipChange.Remove remove) {

@@ -12,6 +12,7 @@ import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.spi.consensus.ExternalIdentity;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.wal.WalFactory;
@@ -57,6 +58,13 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
         boolean promised = known != null && known.stage() == Stage.PROMISED;
         if (promised) {
             requireSameParts(known, configuration.parts(), directory);
+        }
+        Optional<ExternalIdentity> supplied =
+                SuppliedIdentity.find(configuration, Optional.ofNullable(promised ? known : null));
+        if (supplied.isPresent()) {
+            ExternalIdentity own = supplied.get();
+            return firstTime(
+                    configuration, directory, own.clusterId(), own.memberId(), new Bootstrap.Join(own.known()));
         }
         if (configuration.get(ClusterSettings.INITIAL_CLUSTER_STATE).equals("existing")) {
             // With its log it keeps every promise it made, however early the attempt ended.

@@ -3,6 +3,7 @@ package io.kvorum.server.member;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.RequestSizes;
+import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.source.Origin;
 import io.kvorum.server.directory.DataDirectory;
@@ -41,6 +42,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                 birth.identity().memberId(),
                 birth.identity().clusterId(),
                 birth.bootstrap(),
+                configuration.get(ClusterSettings.INITIAL_ADVERTISE_PEER_URLS).urls(),
                 () -> directory.of("consensus"),
                 configuration.parts().wal().map(log -> opener(log, storage)),
                 Optional.of(peers).filter(used -> usesPeers()),

@@ -33,6 +33,7 @@ public final class Contexts {
             MemberId memberId,
             long clusterId,
             Bootstrap bootstrap,
+            List<String> peerUrls,
             Supplier<Path> ownDirectory,
             Optional<WalOpener> chosenLog,
             Optional<PeerTransport> chosenPeers,

@@ -12,6 +12,7 @@ import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.ExternalIdentity;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
@@ -346,5 +347,14 @@ abstract class SingleVoterContract {
         member.havePromised();
         assertThatThrownBy(() -> member.start(new Bootstrap.New(SingleMember.ALONE), AppliedState.NONE, Long.MAX_VALUE))
                 .isInstanceOf(ComponentException.class);
+    }
+
+    @Test
+    void required_con14_suppliedIdentitiesShareTheClusterAndNothingElse() {
+        Config config = config(factory);
+        Optional<ExternalIdentity> first = factory.identify(config, List.of("http://first:2380"), true);
+        Optional<ExternalIdentity> second = factory.identify(config, List.of("http://second:2380"), true);
+        assertThat(second.map(ExternalIdentity::clusterId)).isEqualTo(first.map(ExternalIdentity::clusterId));
+        first.ifPresent(one -> assertThat(second.orElseThrow().memberId()).isNotEqualTo(one.memberId()));
     }
 }

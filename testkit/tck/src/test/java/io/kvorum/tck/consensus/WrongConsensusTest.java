@@ -74,6 +74,12 @@ class WrongConsensusTest {
         }
     }
 
+    static class Con14ClusterPerAddress extends Wrong {
+        Con14ClusterPerAddress() {
+            super(ConsensusFlaw.CON_14_CLUSTER_PER_ADDRESS);
+        }
+    }
+
     abstract static class Wrong extends ConsensusContract {
         private final ConsensusFlaw flaw;
 
@@ -103,7 +109,10 @@ class WrongConsensusTest {
                         Con12TellsTooEarly.class,
                         "required_con12_whatIsDurableBeforeTheFirstPromiseIsEnoughForARestart"),
                 notices(Con12BeginsAnew.class, "required_con12_aMemberThatHasPromisedDoesNotStartWithoutItsLog"),
-                notices(Con13WrongContext.class, "required_con13_aChangeOfMembershipIsAnEntryWithItsContextOrNone"));
+                notices(Con13WrongContext.class, "required_con13_aChangeOfMembershipIsAnEntryWithItsContextOrNone"),
+                notices(
+                        Con14ClusterPerAddress.class,
+                        "required_con14_suppliedIdentitiesShareTheClusterAndNothingElse"));
     }
 
     private static DynamicTest notices(Class<?> wrong, String test) {

@@ -136,11 +136,7 @@ public final class Replay {
 
     /** The state's position. */
     public ExportPosition position() {
-        return new ExportPosition(
-                state.applied().index(),
-                state.applied().term(),
-                state.keys().currentRevision(),
-                state.wallMilliseconds());
+        return state.position();
     }
 
     /** How many archived hashes have matched. */

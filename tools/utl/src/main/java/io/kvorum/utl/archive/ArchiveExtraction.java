@@ -2,7 +2,6 @@ package io.kvorum.utl.archive;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.mvccpb.KeyValue;
-import io.kvorum.archive.format.ArchiveObject;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.recovery.Replay;
 import io.kvorum.archive.recovery.Target;
@@ -96,20 +95,12 @@ final class ArchiveExtraction {
 
     /** Searches backwards from base to base, because the deletion is usually recent. */
     private boolean findDeletions(Inventory timeline, ReplicatedState state) throws IOException {
-        List<ArchiveObject> bases = timeline.bases();
-        for (int i = bases.size() - 1; i >= 0 && deletions.isEmpty(); i--) {
-            try (ReplayProgress progress = new ReplayProgress(archive.invocation(), (entry, change) -> {
-                if (change.isDeletion() && change.key().startsWith(prefix.prefix())) {
-                    deletions = deletions.plusKey(
-                            entry.position().revision(), entry.position().wallMilliseconds());
-                }
-            })) {
-                Replay replay = new Replay(archive.archive(), timeline, state, progress);
-                replay.load(bases.get(i));
-                replay.advanceToNextBase(Target.LATEST);
-            }
-        }
-        return !deletions.isEmpty();
+        return DeletionSearch.run(
+                archive,
+                timeline,
+                state,
+                key -> key.startsWith(prefix.prefix()),
+                at -> deletions = deletions.plusKey(at.revision(), at.wallMilliseconds()));
     }
 
     private void extract(Inventory timeline, Target target, ReplicatedState state) throws IOException {

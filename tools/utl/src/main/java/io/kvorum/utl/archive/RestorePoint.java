@@ -1,9 +1,7 @@
 package io.kvorum.utl.archive;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.archive.format.ArchiveObject;
 import io.kvorum.archive.format.Inventory;
-import io.kvorum.archive.recovery.Replay;
 import io.kvorum.archive.recovery.Target;
 import io.kvorum.ctl.cli.CommandLine;
 import io.kvorum.ctl.cli.Failure;
@@ -17,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -61,27 +60,14 @@ record RestorePoint(Inventory timeline, Target target) {
                                 + "; 'kvorumutl archive log --prefix' shows the changes under a prefix"));
     }
 
-    /** Searches backwards from base to base, because the deletion is usually recent. */
     private static Optional<RestorePoint> search(
             OpenArchive archive, List<Inventory> timelines, ByteString key, ReplicatedState state) throws IOException {
         AtomicReference<ExportPosition> last = new AtomicReference<>();
         for (Inventory timeline : timelines) {
-            List<ArchiveObject> bases = timeline.bases();
-            for (int i = bases.size() - 1; i >= 0; i--) {
-                try (ReplayProgress progress = new ReplayProgress(archive.invocation(), (entry, change) -> {
-                    if (change.isDeletion() && change.key().equals(key)) {
-                        last.set(entry.position());
-                    }
-                })) {
-                    Replay replay = new Replay(archive.archive(), timeline, state, progress);
-                    replay.load(bases.get(i));
-                    replay.advanceToNextBase(Target.LATEST);
-                }
-                ExportPosition deletion = last.get();
-                if (deletion != null) {
-                    archive.invocation().error().line("the key was last deleted in " + Target.describe(deletion));
-                    return Optional.of(new RestorePoint(timeline, Target.index(deletion.index() - 1)));
-                }
+            if (DeletionSearch.run(archive, timeline, state, key::equals, last::set)) {
+                ExportPosition deletion = Objects.requireNonNull(last.get());
+                archive.invocation().error().line("the key was last deleted in " + Target.describe(deletion));
+                return Optional.of(new RestorePoint(timeline, Target.index(deletion.index() - 1)));
             }
         }
         return Optional.empty();

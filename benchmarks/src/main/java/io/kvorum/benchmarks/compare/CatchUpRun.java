@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** What the clients of a cluster notice while a member that was away for long catches up by a snapshot. */
-final class CatchUpRun {
+public final class CatchUpRun {
     static final int VALUE_BYTES = 4096;
     private static final int PUTS_PER_SECOND = 200;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -42,6 +42,8 @@ final class CatchUpRun {
 
     private final Workload puts = Workload.puts(32, 4, 1_000);
     private final int storeMebibytes;
+    private final Workload fillPuts;
+    private final int valueBytes;
     private final double secondsBefore;
     private final PrintWriter progress;
     private final Map<String, List<Result>> results = new LinkedHashMap<>();
@@ -55,26 +57,34 @@ final class CatchUpRun {
      * @param during the same from its start until it has applied what was committed at its start
      * @param snapshotsSent by the leader meanwhile, as its metrics tell; 0 means that the log was enough
      */
-    record Result(Measurement fill, Measurement before, Measurement during, long snapshotsSent) {
+    public record Result(Measurement fill, Measurement before, Measurement during, long snapshotsSent) {
         /** How many times as long the puts took. */
         double ratio() {
             return during.milliseconds(99) / before.milliseconds(99);
         }
 
-        long failures() {
+        public long failures() {
             return fill.failures() + before.failures() + during.failures();
         }
     }
 
     /** @param storeMebibytes values stored while the member is away */
     CatchUpRun(int storeMebibytes, double secondsBefore, PrintWriter progress) {
+        this(storeMebibytes, Workload.largeFill(VALUE_BYTES), VALUE_BYTES, secondsBefore, progress);
+    }
+
+    /** @param fillPuts stores one value of {@code valueBytes} per request */
+    public CatchUpRun(
+            int storeMebibytes, Workload fillPuts, int valueBytes, double secondsBefore, PrintWriter progress) {
+        this.fillPuts = fillPuts;
+        this.valueBytes = valueBytes;
         this.progress = progress;
         this.storeMebibytes = storeMebibytes;
         this.secondsBefore = secondsBefore;
     }
 
     /** Another round begins with the store that the one before has left. */
-    Result run(MeasuredServer server) throws InterruptedException {
+    public Result run(MeasuredServer server) throws InterruptedException {
         boolean filled = results.containsKey(server.name());
         if (filled) {
             TimeUnit.NANOSECONDS.sleep(restedAt.get(server.name()) - System.nanoTime());
@@ -94,10 +104,7 @@ final class CatchUpRun {
             Driver driver = new Driver(connections, server.pids());
             Measurement fill = filled
                     ? driver.closedLoop(Workload.puts(64, 8, 1_000), PUTS_BETWEEN, CATCH_UP_SECONDS_MAX)
-                    : driver.closedLoop(
-                            Workload.largeFill(VALUE_BYTES),
-                            storeMebibytes * 1_048_576L / VALUE_BYTES,
-                            CATCH_UP_SECONDS_MAX);
+                    : driver.closedLoop(fillPuts, storeMebibytes * 1_048_576L / valueBytes, CATCH_UP_SECONDS_MAX);
             progress.printf("%s went on without one member for %.0f s%n", server.name(), fill.seconds());
             TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
             Measurement before = driver.openLoop(puts, PUTS_PER_SECOND, secondsBefore);

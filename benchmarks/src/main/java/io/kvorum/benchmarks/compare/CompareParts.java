@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.server.ServerCommand;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,10 +11,7 @@ import java.util.List;
  * baseline. Arguments that start with a dash are options of {@code benchmarks/compare}.
  */
 public final class CompareParts {
-    private static final String MEMBER = "--name={name} --data-dir={dir} --initial-cluster={cluster}"
-            + " --listen-client-urls=http://127.0.0.1:{port} --advertise-client-urls=http://127.0.0.1:{port}"
-            + " --listen-peer-urls=http://127.0.0.1:{peer} --initial-advertise-peer-urls=http://127.0.0.1:{peer}"
-            + " --quota-backend-bytes=107374182400 --prepare-after=0s";
+    private static final String MEMBER = ServerCommand.MEMBER_FLAGS + " --prepare-after=0s";
 
     private CompareParts() {}
 

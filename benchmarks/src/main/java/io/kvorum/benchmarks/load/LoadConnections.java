@@ -39,7 +39,8 @@ public final class LoadConnections implements AutoCloseable {
         this(count, i -> builder(addresses.get(i % addresses.size())).intercept(interceptors));
     }
 
-    private LoadConnections(int count, IntFunction<NettyChannelBuilder> builders) {
+    /** @param builders the address and the security settings of each connection, by its number */
+    public LoadConnections(int count, IntFunction<NettyChannelBuilder> builders) {
         boolean epoll = Epoll.isAvailable();
         loops = new MultiThreadIoEventLoopGroup(1, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         for (int i = 0; i < count; i++) {

@@ -30,7 +30,7 @@ public final class RawCalls {
 
     private RawCalls() {}
 
-    static MethodDescriptor<byte[], byte[]> method(String name, MethodType type, boolean keepAnswer) {
+    public static MethodDescriptor<byte[], byte[]> method(String name, MethodType type, boolean keepAnswer) {
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(type)
                 .setFullMethodName("etcdserverpb." + name)

@@ -173,6 +173,16 @@ public record Workload(
                 8);
     }
 
+    /** Stores different keys in scattered order, each with its own {@link PodValues pod value}. */
+    public static Workload podFill(int valueBytes) {
+        return new Workload(
+                "fill with pods",
+                RawCalls.PUT,
+                n -> put(bulkKey(mix(n)), UnsafeByteOperations.unsafeWrap(PodValues.of(n, valueBytes))),
+                64,
+                8);
+    }
+
     private static byte[] put(ByteString key, ByteString value) {
         return PutRequest.newBuilder().setKey(key).setValue(value).build().toByteArray();
     }

@@ -26,6 +26,12 @@ import java.util.stream.IntStream;
  * @param root where the members' directories are made
  */
 public record ServerCommand(String name, int members, List<String> words, Map<String, String> environment, Path root) {
+    /** The flags that both etcd and Kvorum need to run as a member, with a quota of 100 GiB. */
+    public static final String MEMBER_FLAGS = "--name={name} --data-dir={dir} --initial-cluster={cluster}"
+            + " --listen-client-urls=http://127.0.0.1:{port} --advertise-client-urls=http://127.0.0.1:{port}"
+            + " --listen-peer-urls=http://127.0.0.1:{peer} --initial-advertise-peer-urls=http://127.0.0.1:{peer}"
+            + " --quota-backend-bytes=107374182400";
+
     private static final int PORTS_BEGIN = 11_000;
     private static final int PORTS_END = 31_000;
 

@@ -32,6 +32,15 @@ public final class ProcessUsage {
         return bytes(read(pid, "status"), "VmRSS:");
     }
 
+    /** Bytes that the process has caused to be written to storage so far, also through mapped files. */
+    public static long writtenBytes(long pid) {
+        return read(pid, "io")
+                .lines()
+                .filter(line -> line.startsWith("write_bytes:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
+    }
+
     /** Resident memory by what is behind it; the kernel walks all pages for it. */
     static ResidentMemory memory(long pid) {
         String pages = read(pid, "smaps_rollup");

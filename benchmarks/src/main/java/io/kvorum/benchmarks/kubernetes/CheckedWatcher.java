@@ -1,0 +1,111 @@
+package io.kvorum.benchmarks.kubernetes;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.kvorum.api.etcdserverpb.WatchCreateRequest;
+import io.kvorum.api.etcdserverpb.WatchRequest;
+import java.util.BitSet;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Watches one resource with {@code prev_kv}, and checks that it receives each acknowledged write once and in order. Thread-safe. */
+final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBatch> {
+    private final Resource resource;
+    private final long firstRevision;
+
+    // One bit per revision, from the first.
+    private final BitSet acknowledged = new BitSet();
+    private final BitSet received = new BitSet();
+
+    private long backlog;
+    private long deletes;
+    private @Nullable String problem;
+
+    CheckedWatcher(Resource resource, long firstRevision) {
+        this.resource = resource;
+        this.firstRevision = firstRevision;
+    }
+
+    /** The watch lasts until the channel is closed. */
+    void start(Channel channel) {
+        ClientCall<byte[], ResponseSummaries.WatchBatch> call =
+                channel.newCall(ResponseSummaries.WATCH, CallOptions.DEFAULT);
+        call.start(this, new Metadata());
+        call.request(Integer.MAX_VALUE);
+        call.sendMessage(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(resource.start())
+                        .setRangeEnd(resource.end())
+                        .setStartRevision(firstRevision)
+                        .setPrevKv(true))
+                .build()
+                .toByteArray());
+    }
+
+    /** Registers an acknowledged write, whose event may already have arrived. */
+    synchronized void expect(long revision) {
+        acknowledged.set(bit(revision));
+        backlog++;
+    }
+
+    @Override
+    public synchronized void onMessage(ResponseSummaries.WatchBatch batch) {
+        for (long revision : batch.putRevisions) {
+            if (bit(revision) < received.length()) {
+                fail("received revision " + revision + " after " + (firstRevision + received.length() - 1));
+            } else {
+                received.set(bit(revision));
+                backlog--;
+            }
+        }
+        deletes += batch.deletes;
+        if (batch.compactRevision > 0) {
+            fail("fell behind the compaction at revision " + batch.compactRevision + " and was canceled");
+        } else if (batch.canceled) {
+            fail("was canceled: " + batch.cancelReason);
+        }
+    }
+
+    @Override
+    public synchronized void onClose(Status status, Metadata trailers) {
+        fail("lost its stream: " + status.getCode() + " " + status.getDescription());
+    }
+
+    private void fail(String reason) {
+        if (problem == null) {
+            problem = reason;
+        }
+    }
+
+    private int bit(long revision) {
+        return Math.toIntExact(revision - firstRevision);
+    }
+
+    /** Acknowledged writes whose events have not arrived yet. */
+    synchronized long backlog() {
+        return Math.max(0, backlog);
+    }
+
+    synchronized long deletes() {
+        return deletes;
+    }
+
+    /** Whether waiting for more events cannot change {@link #verify}. */
+    synchronized boolean isSettled() {
+        return problem != null || received.length() >= acknowledged.length();
+    }
+
+    /** Describes the violation, if there is one. Call it after the writers have stopped. */
+    synchronized Optional<String> verify() {
+        BitSet missing = (BitSet) acknowledged.clone();
+        missing.andNot(received);
+        if (!missing.isEmpty()) {
+            fail("missed " + missing.cardinality() + " of " + acknowledged.cardinality() + " revisions, first "
+                    + (firstRevision + missing.nextSetBit(0)));
+        }
+        return Optional.ofNullable(problem).map(reason -> "the watcher of " + resource.name() + " " + reason);
+    }
+}

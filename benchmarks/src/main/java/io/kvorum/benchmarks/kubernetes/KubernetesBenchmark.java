@@ -1,0 +1,182 @@
+package io.kvorum.benchmarks.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.grpc.StatusRuntimeException;
+import io.kvorum.benchmarks.compare.CatchUpRun;
+import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The command line of {@code benchmarks/kubernetes}. Exits with 1 if a run or a check fails; a missed target is not a failure. */
+@Command(
+        name = "kubernetes",
+        sortOptions = false,
+        description = "Runs the storage workload of a Kubernetes cluster against servers that it starts one after"
+                + " another, or against a running cluster.")
+final class KubernetesBenchmark implements Callable<Integer> {
+    private static final double SECONDS_BEFORE_CATCH_UP = 5;
+
+    @Mixin
+    private Scenario scenario = new Scenario();
+
+    @Mixin
+    private ServerOptions servers = new ServerOptions();
+
+    @Mixin
+    private EndpointOptions endpoints = new EndpointOptions();
+
+    @Option(names = "--output", description = "Directory for the report, plots and logs (default: ${DEFAULT-VALUE}).")
+    private Path output = Path.of("target", "kubernetes");
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Shows this help.")
+    boolean help;
+
+    private final PrintWriter out;
+    private final PrintWriter progress;
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private KubernetesBenchmark(PrintWriter out, PrintWriter progress) {
+        this.out = out;
+        this.progress = progress;
+    }
+
+    public static void main(String[] arguments) {
+        System.exit(
+                execute(new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8), arguments));
+    }
+
+    static int execute(PrintWriter out, PrintWriter err, String... arguments) {
+        return new CommandLine(new KubernetesBenchmark(out, err))
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setOut(out)
+                .setErr(err)
+                .execute(arguments);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try {
+            validate();
+            Files.createDirectories(output);
+        } catch (IllegalArgumentException invalid) {
+            progress.println(invalid.getMessage());
+            return CommandLine.ExitCode.USAGE;
+        } catch (IOException unwritable) {
+            progress.println("cannot create the directory " + output + "; choose another with --output");
+            return CommandLine.ExitCode.USAGE;
+        }
+        progress.println(scenario.describe());
+        List<Result> results = new ArrayList<>();
+        if (!endpoints.urls.isEmpty()) {
+            Result result = new Result("cluster");
+            attempt(results, result, () -> measureRunningCluster(result));
+        }
+        for (ServerCommand command : servers.commands(1)) {
+            Result result = new Result(command.name());
+            attempt(results, result, () -> measure(command, result));
+        }
+        if (servers.catchUpMebibytes > 0) {
+            List<ServerCommand> clusters = servers.commands(3);
+            for (int i = 0; i < clusters.size(); i++) {
+                ServerCommand command = clusters.get(i);
+                Result result = results.get(i);
+                attempt(results, result, () -> measureCatchUp(command, result));
+            }
+        }
+        out.println(new Report(results).table());
+        progress.println("report.md, plots.svg and samples.csv are in " + output);
+        return results.stream().allMatch(result -> result.problems().isEmpty()) ? 0 : 1;
+    }
+
+    private void validate() {
+        scenario.validate();
+        endpoints.validate();
+        if (endpoints.urls.isEmpty() == servers.commands(1).isEmpty()) {
+            throw new IllegalArgumentException("use either --endpoints, or --kvorum, --etcd and --server");
+        }
+        if (servers.catchUpMebibytes > 0 && !endpoints.urls.isEmpty()) {
+            throw new IllegalArgumentException("--catch-up kills a member, so it cannot be used with --endpoints");
+        }
+    }
+
+    /** A server that fails does not keep the others from being measured. The files are written after every step. */
+    private void attempt(List<Result> results, Result result, Step step) throws IOException, InterruptedException {
+        if (!results.contains(result)) {
+            results.add(result);
+        }
+        try {
+            step.run();
+        } catch (RuntimeException | IOException failure) {
+            result.addProblem(describe(failure));
+            Stream.of(failure.getSuppressed()).forEach(later -> result.addProblem(describe(later)));
+            progress.println(result.server() + " failed: " + describe(failure));
+        }
+        Report report = new Report(results);
+        Files.writeString(output.resolve("report.md"), scenario.describe() + "\n\n" + report.table());
+        Files.writeString(output.resolve("samples.csv"), report.csv());
+        Files.writeString(output.resolve("plots.svg"), TimePlots.svg(results));
+    }
+
+    /** The message of a failed connection is only "io exception"; the reason is in its cause. */
+    private static String describe(Throwable failure) {
+        String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        Throwable cause = failure.getCause();
+        return failure instanceof StatusRuntimeException && cause != null
+                ? message + ": " + cause.getMessage()
+                : message;
+    }
+
+    private void measureRunningCluster(Result result) throws InterruptedException {
+        try (RunningCluster cluster = new RunningCluster(endpoints, scenario)) {
+            progress.println("writing under " + cluster.prefix() + "; if the run is interrupted, delete that prefix");
+            new LoadRun(scenario, cluster, result, progress).run();
+        }
+    }
+
+    private void measure(ServerCommand command, Result result) throws IOException, InterruptedException {
+        try (StartedServer server = new StartedServer(command, output)) {
+            LoadRun run = new LoadRun(scenario, server, result, progress);
+            run.run();
+            result.put(Metric.LONGEST_PAUSE, server.longestPause());
+            if (!servers.noRestart) {
+                progress.println(command.name() + ": restarting");
+                result.put(Metric.RESTART_AFTER_KILL, server.restart(true, run.pods(), scenario.pods()));
+                result.put(Metric.RESTART, server.restart(false, run.pods(), scenario.pods()));
+            }
+        }
+    }
+
+    private void measureCatchUp(ServerCommand command, Result result) throws InterruptedException {
+        progress.println(command.name() + ": starting three members");
+        try (MeasuredServer cluster = command.start()) {
+            Workload fill = Workload.podFill(scenario.podBytes);
+            CatchUpRun.Result catchUp = new CatchUpRun(
+                            servers.catchUpMebibytes, fill, scenario.podBytes, SECONDS_BEFORE_CATCH_UP, progress)
+                    .run(cluster);
+            result.put(Metric.CATCH_UP, catchUp.during().seconds());
+            result.put(Metric.CATCH_UP_P99, catchUp.during().milliseconds(99));
+            result.put(Metric.CATCH_UP_SNAPSHOTS, (double) catchUp.snapshotsSent());
+            result.put(Metric.FAILED_REQUESTS, result.get(Metric.FAILED_REQUESTS) + catchUp.failures());
+        }
+    }
+}

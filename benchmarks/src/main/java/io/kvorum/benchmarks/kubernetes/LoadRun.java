@@ -1,0 +1,189 @@
+package io.kvorum.benchmarks.kubernetes;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/** One run against one store: creates the objects, builds up history if required, and then updates, watches, lists and compacts. */
+final class LoadRun {
+    static final int LEASE_BYTES = 450;
+    private static final int EVENT_BYTES = 700;
+
+    /** Watchers that receive nothing for this long after the last write have missed their remaining events. */
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Scenario scenario;
+    private final Target target;
+    private final Result result;
+    private final StoreClient client;
+    private final WriteLog log;
+    private final Population pods;
+    private final Population leases;
+    private final ObjectWriter events;
+    private final Sampler sampler;
+    private final List<CheckedWatcher> watchers = new ArrayList<>();
+    private final Compactor compactor;
+    private volatile boolean running = true;
+
+    LoadRun(Scenario scenario, Target target, Result result, PrintWriter progress) {
+        this.scenario = scenario;
+        this.target = target;
+        this.result = result;
+        client = target.client();
+        log = new WriteLog(scenario.historyBytes());
+        pods = new Population(writer(StoreClient.Connection.PODS, "pods", scenario.podBytes), scenario.pods());
+        leases = new Population(writer(StoreClient.Connection.LEASES, "leases", LEASE_BYTES), scenario.nodes);
+        events = writer(StoreClient.Connection.EVENTS, "events", EVENT_BYTES);
+        compactor = new Compactor(client, log, scenario.historyBytes() > 0);
+        sampler = new Sampler(this::counters, log, result, progress);
+    }
+
+    private ObjectWriter writer(StoreClient.Connection connection, String name, int valueBytes) {
+        return new ObjectWriter(client, connection, Resource.under(target.prefix(), name, valueBytes), log);
+    }
+
+    Resource pods() {
+        return pods.writer().resource();
+    }
+
+    void run() throws InterruptedException {
+        try {
+            Counters start = load();
+            Counters end = update();
+            result.put(Metric.WRITE_AMPLIFICATION, end.amplificationSince(start));
+            verifyWatchers();
+        } finally {
+            running = false;
+            result.put(Metric.FAILED_REQUESTS, (double) log.failures());
+            // The caller may delete the run's keys next, so no write may still be in flight.
+            awaitWhileProgressing(() -> log.inFlight() == 0, log::inFlight);
+        }
+    }
+
+    /** Returns the counters at the start. */
+    private Counters load() throws InterruptedException {
+        int concurrency = scenario.podWriters + scenario.leaseWriters;
+        Counters start = sampler.begin(Sample.Phase.LOAD);
+        Counters beforePods = sampler.await(leases.writeAll(concurrency, () -> running));
+        Counters afterPods = sampler.await(pods.writeAll(concurrency, () -> running));
+        result.put(Metric.LOAD_RATE, afterPods.rateSince(beforePods, Counters::podWrites));
+        if (scenario.historyBytes() > 0) {
+            sampler.begin(Sample.Phase.HISTORY);
+            sampler.await(pods.writeAll(concurrency, () -> running));
+        }
+        return start;
+    }
+
+    /** Returns the counters at the end, which are taken while the writers still run. */
+    private Counters update() throws InterruptedException {
+        watch(pods.writer(), StoreClient.Connection.POD_WATCH);
+        watch(leases.writer(), StoreClient.Connection.LEASE_WATCH);
+        CheckedWatcher eventWatcher = watch(events, StoreClient.Connection.EVENT_WATCH);
+        PodLister lister = new PodLister(client, pods(), scenario);
+        Counters start = sampler.begin(Sample.Phase.UPDATES);
+        try (BackgroundTasks tasks = new BackgroundTasks(log)) {
+            CompletableFuture<Void> required = startTasks(tasks, lister);
+            Counters end = sampler.await(CompletableFuture.anyOf(
+                    required,
+                    tasks.failure(),
+                    pods.update(scenario.podWriters, () -> running),
+                    leases.update(scenario.leaseWriters, () -> running)));
+            end.summarize(start, result);
+            lister.figures().forEach(result::put);
+            result.put(Metric.WRITE_P99, sampler.p99Millis());
+            result.put(Metric.EVENTS, (double) events.writes());
+            result.put(Metric.EXPIRED_EVENTS, (double) eventWatcher.deletes());
+            if (scenario.historyBytes() > 0) {
+                result.put(Metric.DISK_GROWTH, peakDisk(2) / peakDisk(1));
+            }
+            return end;
+        }
+    }
+
+    /** The result completes when the time is over and each kind of list has run under load at least once. */
+    private CompletableFuture<Void> startTasks(BackgroundTasks tasks, PodLister lister) {
+        List<CompletableFuture<Void>> required = new ArrayList<>();
+        required.add(new CompletableFuture<Void>()
+                .completeOnTimeout(null, (long) (scenario.seconds * 1e3), TimeUnit.MILLISECONDS));
+        if (scenario.lists != Scenario.Lists.NONE) {
+            // A list takes longer than this, so each follows the previous one at once.
+            required.add(tasks.every(0.1, 0, lister::list));
+        }
+        if (scenario.scanInterval > 0) {
+            double first = Math.min(scenario.scanInterval, scenario.seconds) / 2;
+            required.add(tasks.every(scenario.scanInterval, first, lister::scanKeys));
+        }
+        if (scenario.compactionInterval > 0 && target.allowsCompaction()) {
+            compactor.startInterval();
+            tasks.every(scenario.compactionInterval, scenario.compactionInterval, compactor::compact);
+        }
+        if (scenario.eventRate > 0) {
+            EventSource source = new EventSource(client, events, scenario.eventTtl, tasks::fail);
+            required.add(tasks.every(1.0 / scenario.eventRate, 0, source::create));
+        }
+        return CompletableFuture.allOf(required.toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CheckedWatcher watch(ObjectWriter writer, StoreClient.Connection connection) {
+        CheckedWatcher watcher = new CheckedWatcher(writer.resource(), log.revision() + 1);
+        writer.reportTo(watcher::expect);
+        watcher.start(client.channel(connection));
+        watchers.add(watcher);
+        return watcher;
+    }
+
+    private void verifyWatchers() throws InterruptedException {
+        running = false;
+        awaitWhileProgressing(
+                () -> log.inFlight() == 0 && watchers.stream().allMatch(CheckedWatcher::isSettled), this::backlog);
+        watchers.forEach(watcher -> watcher.verify().ifPresent(result::addProblem));
+    }
+
+    private static void awaitWhileProgressing(BooleanSupplier done, LongSupplier remaining)
+            throws InterruptedException {
+        long last = remaining.getAsLong();
+        long lastChange = System.nanoTime();
+        while (!done.getAsBoolean() && System.nanoTime() - lastChange < STALL_TIMEOUT.toNanos()) {
+            TimeUnit.MILLISECONDS.sleep(20);
+            long now = remaining.getAsLong();
+            if (now != last) {
+                last = now;
+                lastChange = System.nanoTime();
+            }
+        }
+    }
+
+    /** @param third of the update phase: 0, 1 or 2 */
+    private double peakDisk(int third) {
+        List<Sample> samples = result.updateSamples();
+        return samples.subList(third * samples.size() / 3, (third + 1) * samples.size() / 3).stream()
+                .mapToDouble(sample -> sample.value(Series.DISK))
+                .max()
+                .orElse(Double.NaN);
+    }
+
+    private long backlog() {
+        return watchers.stream().mapToLong(CheckedWatcher::backlog).sum();
+    }
+
+    private Counters counters() {
+        Target.Usage usage = target.observe(log.bytes());
+        Duration generatorCpu =
+                ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        return new Counters(
+                System.nanoTime(),
+                pods.writer().writes(),
+                leases.writer().writes(),
+                log.writes(),
+                log.bytes(),
+                backlog(),
+                compactor.totals(),
+                usage,
+                generatorCpu.toNanos() / 1e9);
+    }
+}

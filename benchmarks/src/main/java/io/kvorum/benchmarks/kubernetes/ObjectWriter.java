@@ -1,0 +1,153 @@
+package io.kvorum.benchmarks.kubernetes;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.kvorum.api.etcdserverpb.Compare;
+import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.RangeResponse;
+import io.kvorum.api.etcdserverpb.RequestOp;
+import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.api.etcdserverpb.TxnResponse;
+import io.kvorum.benchmarks.load.PodValues;
+import io.kvorum.benchmarks.load.RawCalls;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+
+/** Writes the objects of one resource as kube-apiserver does: with a transaction that is guarded by the key's mod revision. */
+final class ObjectWriter {
+    private static final int ATTEMPTS = 10;
+    private static final long RETRY_MILLIS = 500;
+
+    private final StoreClient client;
+    private final StoreClient.Connection connection;
+    private final Resource resource;
+    private final WriteLog log;
+    private final AtomicLong seeds;
+    private final AtomicLong writes = new AtomicLong();
+    private volatile LongConsumer listener = revision -> {};
+
+    ObjectWriter(StoreClient client, StoreClient.Connection connection, Resource resource, WriteLog log) {
+        this.client = client;
+        this.connection = connection;
+        this.resource = resource;
+        this.log = log;
+        this.seeds = new AtomicLong((long) resource.name().hashCode() << 32);
+    }
+
+    Resource resource() {
+        return resource;
+    }
+
+    /** The number of acknowledged writes. */
+    long writes() {
+        return writes.get();
+    }
+
+    /** Reports the revision of each later write. */
+    void reportTo(LongConsumer revisions) {
+        listener = revisions;
+    }
+
+    /**
+     * Writes a new value. No other write of the same object may be in flight.
+     *
+     * @param modRevision of the object, or 0 to create it
+     * @param lease or 0 for none
+     * @return the revision of the write
+     */
+    CompletableFuture<Long> write(int index, long modRevision, long lease) {
+        ByteString key = resource.key(index);
+        byte[] value = PodValues.of(seeds.getAndIncrement(), resource.valueBytes());
+        TxnRequest request = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(key)
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setResult(Compare.CompareResult.EQUAL)
+                        .setModRevision(modRevision))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder()
+                                .setKey(key)
+                                .setValue(UnsafeByteOperations.unsafeWrap(value))
+                                .setLease(lease)))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                .build();
+        Write write = new Write(key, request.toByteArray());
+        log.started(write.result);
+        write.send();
+        return write.result;
+    }
+
+    private final class Write extends ClientCall.Listener<byte[]> {
+        private final CompletableFuture<Long> result = new CompletableFuture<>();
+        private final long start = System.nanoTime();
+        private final ByteString key;
+        private final byte[] request;
+        private byte[] response = {};
+        private int attempts;
+
+        Write(ByteString key, byte[] request) {
+            this.key = key;
+            this.request = request;
+        }
+
+        void send() {
+            attempts++;
+            ClientCall<byte[], byte[]> call = client.channel(connection).newCall(RawCalls.TXN, StoreClient.timeout());
+            call.start(this, new Metadata());
+            call.request(2);
+            call.sendMessage(request);
+            call.halfClose();
+        }
+
+        @Override
+        public void onMessage(byte[] message) {
+            response = message;
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            if (status.isOk()) {
+                complete();
+            } else if (StoreClient.isTransient(status) && attempts < ATTEMPTS) {
+                log.failed();
+                CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                        .execute(this::send);
+            } else {
+                result.completeExceptionally(status.asRuntimeException());
+            }
+        }
+
+        private void complete() {
+            try {
+                long revision = revisionOf(TxnResponse.parseFrom(response));
+                log.acknowledged(revision, key.size() + resource.valueBytes(), System.nanoTime() - start);
+                writes.incrementAndGet();
+                listener.accept(revision);
+                result.complete(revision);
+            } catch (InvalidProtocolBufferException | RuntimeException wrong) {
+                result.completeExceptionally(wrong);
+            }
+        }
+
+        private long revisionOf(TxnResponse txn) {
+            if (txn.getSucceeded()) {
+                return txn.getHeader().getRevision();
+            }
+            RangeResponse current = txn.getResponses(0).getResponseRange();
+            if (attempts == 1 || current.getKvsCount() == 0) {
+                throw new IllegalStateException(
+                        "the mod revision of " + key.toStringUtf8() + " is not that of its last acknowledged write");
+            }
+            // An earlier attempt was applied although its response was lost.
+            return current.getKvs(0).getModRevision();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.kvorum.benchmarks.kubernetes;
+
+import io.grpc.StatusRuntimeException;
+import io.kvorum.api.etcdserverpb.StatusResponse;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** A cluster that may hold other data. The run keeps to a prefix of its own, deletes it afterwards, and stays below the quota. */
+final class RunningCluster implements Target, AutoCloseable {
+    /** A cluster that reaches its quota rejects the writes of all clients until an operator clears the alarm. */
+    private static final double QUOTA_SHARE = 0.75;
+
+    /** Tokens expire, by default after five minutes. */
+    private static final long LOGIN_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final EndpointOptions options;
+    private final StoreClient client;
+    private final String prefix;
+    private final long initialBytes;
+    private final long limitBytes;
+    private long loggedIn = System.nanoTime();
+
+    /** @throws IllegalStateException if the initial data would not fit */
+    RunningCluster(EndpointOptions options, Scenario scenario) {
+        this.options = options;
+        prefix = options.prefix + UUID.randomUUID() + "/";
+        client = options.connect();
+        try {
+            options.logIn(client);
+            StatusResponse status = client.status();
+            initialBytes = size(status);
+            long quota = status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : options.quotaBytes;
+            limitBytes = (long) (QUOTA_SHARE * quota);
+            requireRoom(initialBytes
+                    + (long) scenario.pods() * scenario.podBytes
+                    + (long) scenario.nodes * LoadRun.LEASE_BYTES
+                    + scenario.historyBytes());
+        } catch (RuntimeException failure) {
+            client.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public StoreClient client() {
+        return client;
+    }
+
+    @Override
+    public String prefix() {
+        return prefix;
+    }
+
+    @Override
+    public boolean allowsCompaction() {
+        return options.allowCompaction;
+    }
+
+    @Override
+    public Usage observe(long dataBytes) {
+        if (System.nanoTime() - loggedIn > LOGIN_NANOS) {
+            options.logIn(client);
+            loggedIn = System.nanoTime();
+        }
+        StatusResponse status = client.status();
+        // A store that compresses may report less than its quota counts.
+        requireRoom(Math.max(size(status), allowsCompaction() ? 0 : initialBytes + dataBytes));
+        return new Usage((double) status.getDbSize(), Double.NaN, Double.NaN, Double.NaN);
+    }
+
+    private static long size(StatusResponse status) {
+        return Math.max(status.getDbSize(), status.getDbSizeInUse());
+    }
+
+    private void requireRoom(long bytes) {
+        if (bytes > limitBytes) {
+            throw new IllegalStateException(String.format(
+                    Locale.ROOT,
+                    "the store would hold %,d MiB, more than %.0f %% of its quota (%,d MiB); use fewer --pods or"
+                            + " --seconds, or raise the cluster's --quota-backend-bytes",
+                    bytes >> 20,
+                    100 * QUOTA_SHARE,
+                    limitBytes >> 20));
+        }
+    }
+
+    @Override
+    public void close() {
+        try (client) {
+            client.deleteUnder(prefix);
+        } catch (StatusRuntimeException failure) {
+            throw new IllegalStateException(
+                    "cannot delete the run's keys (" + failure.getMessage() + "); run: etcdctl del --prefix " + prefix,
+                    failure);
+        }
+    }
+}

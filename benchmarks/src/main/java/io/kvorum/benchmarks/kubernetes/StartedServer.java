@@ -1,0 +1,110 @@
+package io.kvorum.benchmarks.kubernetes;
+
+import io.kvorum.benchmarks.server.MeasuredMember;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.benchmarks.usage.ProcessUsage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A single member that the tool starts in an empty directory, and removes afterwards. */
+final class StartedServer implements Target, AutoCloseable {
+    private static final String JAVA_OPTIONS = "KVORUM_JAVA_OPTS";
+    private static final Pattern SAFEPOINT = Pattern.compile("Safepoint .*Total: (\\d+) ns");
+
+    private final Path output;
+    private final MeasuredServer server;
+    private final MeasuredMember member;
+    private final StoreClient client;
+
+    /** @param output the directory for the server's log and its JVM's log */
+    StartedServer(ServerCommand command, Path output) {
+        this.output = output;
+        String logging = " -Xlog:gc,safepoint:file=" + output.resolve(command.name() + "-jvm-%p.log") + "::filecount=0";
+        server = command.with(JAVA_OPTIONS, System.getenv().getOrDefault(JAVA_OPTIONS, "") + logging)
+                .start();
+        member = server.members().get(0);
+        client = StoreClient.onLoopback(member.address().port());
+    }
+
+    @Override
+    public StoreClient client() {
+        return client;
+    }
+
+    @Override
+    public String prefix() {
+        return "/registry/";
+    }
+
+    @Override
+    public boolean allowsCompaction() {
+        return true;
+    }
+
+    @Override
+    public Usage observe(long dataBytes) {
+        if (!member.isAlive()) {
+            throw new IllegalStateException("the server exited; see " + logFile());
+        }
+        long pid = member.pid();
+        return new Usage(
+                (double) server.diskBytes(),
+                (double) ProcessUsage.residentBytes(pid),
+                (double) ProcessUsage.writtenBytes(pid),
+                ProcessUsage.cpuSeconds(pid));
+    }
+
+    /** The longest time in which the JVM stopped all threads, in milliseconds; NaN if the server is not Kvorum. */
+    double longestPause() throws IOException {
+        Path log = output.resolve(server.name() + "-jvm-" + member.pid() + ".log");
+        if (!Files.exists(log)) {
+            return Double.NaN;
+        }
+        try (Stream<String> lines = Files.lines(log)) {
+            return lines.map(SAFEPOINT::matcher)
+                    .filter(Matcher::find)
+                    .mapToDouble(pause -> Long.parseLong(pause.group(1)) / 1e6)
+                    .max()
+                    .orElse(Double.NaN);
+        }
+    }
+
+    /** Kills or stops the member, and returns the seconds from its next start to its first linearizable read. */
+    double restart(boolean kill, Resource pods, long expectedPods) throws InterruptedException {
+        if (kill) {
+            member.kill();
+            member.awaitEnd();
+        } else {
+            member.stop();
+        }
+        long start = System.nanoTime();
+        member.start();
+        server.awaitRead(member);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        try (StoreClient reconnected = StoreClient.onLoopback(member.address().port())) {
+            long found = reconnected.count(pods).getCount();
+            if (found != expectedPods) {
+                throw new IllegalStateException(
+                        "after a restart, the store has " + found + " of " + expectedPods + " pods");
+            }
+        }
+        return seconds;
+    }
+
+    private Path logFile() {
+        return output.resolve(server.name() + ".log");
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+        try (server) {
+            Files.writeString(logFile(), member.log());
+        }
+    }
+}

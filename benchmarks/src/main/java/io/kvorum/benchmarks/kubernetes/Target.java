@@ -1,0 +1,23 @@
+package io.kvorum.benchmarks.kubernetes;
+
+/** The store that a run measures. */
+interface Target {
+    /** What the server has used so far. A value that cannot be observed is NaN. */
+    record Usage(double diskBytes, double residentBytes, double writtenBytes, double cpuSeconds) {}
+
+    StoreClient client();
+
+    /** Starts all keys of the run, and ends with a slash. */
+    String prefix();
+
+    /** A compaction applies to all keys of the store, not only to the prefix. */
+    boolean allowsCompaction();
+
+    /**
+     * Called for every sample.
+     *
+     * @param dataBytes the keys and values that the run has written
+     * @throws IllegalStateException if the run must not continue
+     */
+    Usage observe(long dataBytes);
+}

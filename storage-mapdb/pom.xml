@@ -55,11 +55,14 @@
       <groupId>org.mapdb</groupId>
       <artifactId>elsa</artifactId>
     </dependency>
-    <!-- MapDB needs it for xxHash when a store is opened; same packages as the unmaintained one it asks for -->
+    <!-- Compresses large values. MapDB also needs it, for xxHash; it has the same packages as the unmaintained one that MapDB asks for -->
     <dependency>
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
-      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

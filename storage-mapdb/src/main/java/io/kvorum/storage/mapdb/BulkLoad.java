@@ -12,6 +12,7 @@ final class BulkLoad {
     /** Pages in memory before they are written out and synced; small, so that others get their turn at the disk. */
     private static final long SPILL_BYTES = 1L << 20;
 
+    private static final long VALUE_SYNC_BYTES = 8L << 20;
     private static final int ROWS_BETWEEN_LOOKS = 256;
 
     private final Generation target;
@@ -26,7 +27,16 @@ final class BulkLoad {
         this.keyspaces = keyspaces;
     }
 
+    /** Adds a row, and appends a large value to the target's value files, which must be its own. */
     void row(Keyspace keyspace, Bytes key, Bytes value) throws IOException {
+        storedRow(keyspace, key, target.values().store(keyspace, key, value));
+        if (target.values().unsyncedBytes() > VALUE_SYNC_BYTES) {
+            target.values().sync();
+        }
+    }
+
+    /** Adds a row to the tree as it is. */
+    void storedRow(Keyspace keyspace, Bytes key, Bytes value) throws IOException {
         if (!keyspace.equals(present)) {
             endKeyspace();
             if (!keyspaces.contains(keyspace) || target.keyspaces().contains(keyspace)) {

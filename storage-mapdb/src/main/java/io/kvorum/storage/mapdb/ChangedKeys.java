@@ -40,15 +40,16 @@ final class ChangedKeys {
         return keys.size();
     }
 
-    /** Brings the rows of these keys from one store to the other. */
-    void copy(Generation from, Generation to) {
+    /** Brings the rows of these keys from one store to the other; references stay references if both share their value files. */
+    void copy(Reading from, Generation to) {
+        boolean shared = from.generation().values() == to.values();
         for (int i = 0; i < keys.size(); i++) {
             Keyspace keyspace = keyspaces.get(i);
             Bytes key = keys.get(i);
-            Bytes value = from.tree(keyspace).get(key);
+            Bytes value = shared ? from.stored(keyspace, key) : from.get(keyspace, key);
             if (value != null) {
                 to.tree(keyspace).put(key, value);
-            } else if (to.tree(keyspace).delete(key)) {
+            } else if (to.tree(keyspace).delete(key) != null) {
                 to.noteDeleted(keyspace);
             }
         }

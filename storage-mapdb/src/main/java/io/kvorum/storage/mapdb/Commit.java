@@ -3,7 +3,9 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.storage.mapdb.page.FrozenPages;
 import io.kvorum.storage.mapdb.tree.Damage;
+import io.kvorum.storage.mapdb.value.ValueFile;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -11,19 +13,22 @@ import java.util.function.UnaryOperator;
 /** A commit on its way: done by the flush lane, or by whoever cannot wait for the lane. */
 public final class Commit implements Runnable {
     private final Generation generation;
+    private final List<ValueFile> obsolete;
     private final FrozenPages frozen;
     private final UnaryOperator<StorageException> onFailure;
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
 
     /**
+     * Freezes what has changed in the store. The writer's, between batches.
+     *
      * @param generation the store
-     * @param frozen what to commit
      * @param onFailure makes the instance unusable and returns what everybody is told
      */
-    Commit(Generation generation, FrozenPages frozen, UnaryOperator<StorageException> onFailure) {
+    Commit(Generation generation, UnaryOperator<StorageException> onFailure) {
         this.generation = generation;
-        this.frozen = frozen;
+        this.obsolete = generation.prepareValues();
+        this.frozen = generation.freeze();
         this.onFailure = onFailure;
     }
 
@@ -37,7 +42,9 @@ public final class Commit implements Runnable {
             return;
         }
         try {
+            generation.values().sync();
             generation.commit(frozen);
+            generation.values().retire(obsolete);
         } catch (IOException | RuntimeException | Error failed) {
             stage.completeExceptionally(onFailure.apply(Damage.ofFile("a commit failed", failed)));
             return;

@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb;
 
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageCorruptionException;
@@ -13,11 +14,16 @@ import io.kvorum.storage.mapdb.page.Page;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.tree.Tree;
+import io.kvorum.storage.mapdb.value.ValueCatalog;
+import io.kvorum.storage.mapdb.value.ValueFile;
+import io.kvorum.storage.mapdb.value.ValueFiles;
+import io.kvorum.storage.mapdb.value.ValueRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.mapdb.DB;
 import org.mapdb.DBMaker;
 import org.mapdb.StoreDirect;
@@ -32,16 +38,20 @@ final class Generation {
     private final JournaledVolume volume;
     private final DB database;
     private final StoreDirect store;
+    private final ValueCatalog catalog;
+    private final ValueFiles values;
     private volatile Tree[] trees = new Tree[0];
     private volatile long leaked;
 
-    private Generation(Path directory, PageStore pages, boolean exists) {
+    private Generation(Path directory, PageStore pages, boolean exists, Function<ValueCatalog, ValueFiles> values) {
         this.directory = directory;
         this.pages = pages;
         this.volume = new JournaledVolume(pages);
         this.database = DBMaker.volumeDB(volume, exists).make();
         this.store = (StoreDirect) database.getStore();
         this.leaked = pages.leaked();
+        this.catalog = new ValueCatalog(database);
+        this.values = values.apply(catalog);
     }
 
     /** Begins an empty store; nothing is durable before {@link #seal}. */
@@ -50,24 +60,36 @@ final class Generation {
             Path directory,
             StorageSettings settings,
             long salt,
+            ValueFiles values,
             Consumer<StorageCorruptionException> onDamage)
             throws IOException {
         files.delete(directory);
         files.createDirectory(directory);
-        return new Generation(directory, PageStore.create(files, directory, settings, salt, onDamage), false);
+        return new Generation(
+                directory, PageStore.create(files, directory, settings, salt, onDamage), false, catalog -> values);
     }
 
     /** Opens a store at its last commit. */
     static Generation open(
-            StoreFiles files, Path directory, StorageSettings settings, Consumer<StorageCorruptionException> onDamage)
+            StoreFiles files,
+            Path directory,
+            StorageSettings settings,
+            Function<ValueCatalog, ValueFiles> values,
+            Consumer<StorageCorruptionException> onDamage)
             throws IOException {
         PageStore pages = PageStore.open(files, directory, settings, onDamage);
         try {
-            Generation generation = new Generation(directory, pages, true);
+            Generation generation = new Generation(directory, pages, true, values);
             for (String name : generation.database.getAllNames()) {
-                generation.add(Tree.open(generation.database, Tree.fromStoredName(name)));
+                if (!name.equals(ValueCatalog.NAME)) {
+                    generation.add(Tree.open(generation.database, Tree.fromStoredName(name)));
+                }
             }
+            generation.values.load(generation.catalog);
             return generation;
+        } catch (ComponentException laterFormat) {
+            pages.close();
+            throw laterFormat;
         } catch (RuntimeException | Error failed) {
             pages.close();
             throw Damage.of("the header of " + directory.resolve(PageStore.DATA), failed);
@@ -102,6 +124,14 @@ final class Generation {
         return directory;
     }
 
+    ValueFiles values() {
+        return values;
+    }
+
+    Keyspace keyspace(String name) {
+        return byName(name).keyspace();
+    }
+
     List<Keyspace> keyspaces() {
         List<Keyspace> keyspaces = new ArrayList<>();
         for (Tree tree : trees) {
@@ -131,6 +161,23 @@ final class Generation {
             }
         }
         return null;
+    }
+
+    /** Writer: points a row to a new copy of its record. An {@link IOException} leaves the row unchanged. */
+    void relocate(Keyspace keyspace, ValueRecord record) throws IOException {
+        Bytes reference = values.append(record);
+        values.release(tree(keyspace).put(record.key(), reference));
+    }
+
+    /** Writer: updates the catalog before {@link #freeze}, and returns the value files that the commit makes obsolete. */
+    List<ValueFile> prepareValues() {
+        return values.prepareCommit(catalog);
+    }
+
+    /** Writer: syncs the value files and lists them in a new store, before its last commit ahead of the switch. */
+    void adoptValues() throws IOException {
+        values.sync();
+        values.listAll(catalog);
     }
 
     /** The writer's: notes a deleted row for {@link #inUseBytes}. */
@@ -171,7 +218,7 @@ final class Generation {
     /** The rows as they are now. The writer's, between batches. */
     MapDbSnapshot snapshot(long pinnedBytesMax) {
         store.commit();
-        return new MapDbSnapshot(volume.pin(pinnedBytesMax), keyspaces(), roughBytes());
+        return new MapDbSnapshot(volume.pin(pinnedBytesMax), values.snapshotReader(), keyspaces(), roughBytes());
     }
 
     /** Damage in the list of free space has been told of by now. Whoever rescues rows can read them all the same. */
@@ -193,13 +240,16 @@ final class Generation {
         pages.reader().check(page);
     }
 
-    /** What the rows have taken, and what snapshots hold beside. Space that was never touched takes none on the disk. */
+    /**
+     * What the rows have taken, and what snapshots hold beside. Space that was never touched takes none on the disk. Live values count
+     * uncompressed, here and in {@link #inUseBytes}: the quota does not depend on compression, and the difference is what can be reclaimed.
+     */
     long diskBytes() {
-        return touchedBytes() + pages.pinnedBytes();
+        return touchedBytes() + pages.pinnedBytes() + values.liveValueBytes() + values.deadBytes();
     }
 
     long inUseBytes() {
-        return Math.max(0, touchedBytes() - store.getFreeSize() - leaked);
+        return Math.max(0, touchedBytes() - store.getFreeSize() - leaked) + values.liveValueBytes();
     }
 
     private long touchedBytes() {
@@ -211,7 +261,7 @@ final class Generation {
     }
 
     long pinnedBytes() {
-        return pages.pinnedBytes();
+        return pages.pinnedBytes() + values.pinnedBytes();
     }
 
     /** Lets rows be read until {@link #letGo}, whatever takes the place of this store; false if it is too late. Any thread. */
@@ -223,7 +273,7 @@ final class Generation {
         pages.letGo();
     }
 
-    /** Ends writing. Who holds the store can read rows still. Once. */
+    /** Ends writing. Who holds the store can read rows still. Once. Leaves the value files open, as another store may share them. */
     void close() throws IOException {
         volume.close();
         pages.close();

@@ -5,6 +5,7 @@ import io.kvorum.storage.mapdb.disk.StoreFile;
 import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.page.Journal;
 import io.kvorum.storage.mapdb.page.PageStore;
+import io.kvorum.storage.mapdb.value.ValueDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -70,11 +71,13 @@ final class Generations {
         }
     }
 
-    /** Deletes stores that do not count. */
-    void deleteOthers() throws IOException {
+    /** Deletes stores that do not count, and all value directories but {@code values}. */
+    void deleteOthers(Path values) throws IOException {
         String kept = PREFIX + current;
         for (String name : files.list(root)) {
-            if (name.startsWith(PREFIX) && !name.equals(kept) || name.equals(CURRENT_NEXT)) {
+            boolean otherValues = name.startsWith(ValueDirectory.PREFIX)
+                    && !root.resolve(name).equals(values);
+            if (otherValues || name.startsWith(PREFIX) && !name.equals(kept) || name.equals(CURRENT_NEXT)) {
                 files.delete(root.resolve(name));
             }
         }
@@ -104,7 +107,11 @@ final class Generations {
     synchronized void switchTo(Path directory) throws IOException {
         files.rename(root.resolve(CURRENT_NEXT), root.resolve(CURRENT));
         files.syncDirectory(root);
-        current = Long.parseLong(directory.getFileName().toString().substring(PREFIX.length()));
+        current = number(directory);
+    }
+
+    static long number(Path directory) {
+        return Long.parseLong(directory.getFileName().toString().substring(PREFIX.length()));
     }
 
     private Path directory(long of) {

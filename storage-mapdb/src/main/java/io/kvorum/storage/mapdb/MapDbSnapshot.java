@@ -9,6 +9,7 @@ import io.kvorum.storage.mapdb.page.Pin;
 import io.kvorum.storage.mapdb.page.PinnedVolume;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.tree.Tree;
+import io.kvorum.storage.mapdb.value.ValueReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.mapdb.DBMaker;
 /** A pinned state as rows. The first reader opens it, so that taking it costs the writer nothing. */
 final class MapDbSnapshot implements StorageSnapshot {
     private final Pin pin;
+    private final ValueReader values;
     private final List<Keyspace> keyspaces;
     private final long approximateBytes;
 
@@ -26,8 +28,9 @@ final class MapDbSnapshot implements StorageSnapshot {
 
     private final Map<Keyspace, Tree> trees = new HashMap<>();
 
-    MapDbSnapshot(Pin pin, List<Keyspace> keyspaces, long approximateBytes) {
+    MapDbSnapshot(Pin pin, ValueReader values, List<Keyspace> keyspaces, long approximateBytes) {
         this.pin = pin;
+        this.values = values;
         this.keyspaces = keyspaces;
         this.approximateBytes = approximateBytes;
     }
@@ -38,6 +41,7 @@ final class MapDbSnapshot implements StorageSnapshot {
         try {
             Bytes value = tree(keyspace).get(key);
             pin.requireWhole();
+            value = values.value(key, value);
             return value;
         } catch (IllegalArgumentException notDeclared) {
             throw notDeclared;
@@ -54,6 +58,11 @@ final class MapDbSnapshot implements StorageSnapshot {
 
     /** The same; {@code end} is called once when the cursor is closed. */
     RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit, Runnable end) {
+        return values.values(scanStored(keyspace, range, descending, limit, end));
+    }
+
+    /** The same, with references in place of the values that are in value files. */
+    RowCursor scanStored(Keyspace keyspace, KeyRange range, boolean descending, int limit, Runnable end) {
         pin.requireWhole();
         try {
             return tree(keyspace).scan(range, descending, limit, pin::requireWhole, end);
@@ -90,5 +99,6 @@ final class MapDbSnapshot implements StorageSnapshot {
     @Override
     public void close() {
         pin.close();
+        values.close();
     }
 }

@@ -8,13 +8,13 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageLimits;
-import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
@@ -22,6 +22,8 @@ import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.tree.Tree;
+import io.kvorum.storage.mapdb.value.ValueCatalog;
+import io.kvorum.storage.mapdb.value.ValueFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +39,7 @@ import java.util.function.Function;
  * <p>The writer changes trees in memory; a flush freezes what changed, in constant time, and the lane
  * {@code storage-flush} commits it while the writer goes on. Readers use no lock of ours and no channel. A rebuild, which
  * is how space of deleted rows comes back, runs on the lane {@code storage-rebuild}; it takes the writer's lock for its
- * snapshot and for the switch only.
+ * snapshot and for the switch only. Large values are in {@link ValueFiles}, whose space a {@link ValueCollector} reclaims on that lane.
  */
 final class MapDbStorage implements StorageBackend {
     /** What MapDB can put together from the parts of a record, with distance. */
@@ -53,6 +55,8 @@ final class MapDbStorage implements StorageBackend {
     private final AtomicReference<StorageException> failure = new AtomicReference<>();
     private final AtomicReference<Rebuild> rebuild = new AtomicReference<>();
     private final Scrub scrub;
+    private final ValueCollector collector;
+    private final ValueFiles.Environment valueEnvironment;
     private final Metrics.Counter damages;
     private volatile Generation current;
     private volatile boolean closed;
@@ -63,14 +67,27 @@ final class MapDbStorage implements StorageBackend {
     /** Guarded by the writer's lock: null unless a rebuild runs. */
     private ChangedKeys changedKeys;
 
-    private MapDbStorage(StoreFiles files, StorageSettings settings, Generations generations, StorageContext context) {
+    private MapDbStorage(
+            StoreFiles files,
+            StorageSettings settings,
+            Generations generations,
+            StorageContext context,
+            boolean isView) {
         this.files = files;
         this.settings = settings;
         this.generations = generations;
         this.context = context;
         this.flushLane = context.runtime().lane("storage-flush", 16);
         this.rebuildLane = context.runtime().lane("storage-rebuild", 4, LaneKind.BACKGROUND);
-        this.scrub = new Scrub(context.runtime(), rebuildLane, settings.scrubBytesPerSecond(), this::hold);
+        this.scrub = new Scrub(context.runtime(), rebuildLane, settings.scrubBytesPerSecond(), this::read);
+        this.collector = new ValueCollector(this, context.runtime(), rebuildLane);
+        // A view keeps all that it writes in memory, so it appends nothing to value files
+        this.valueEnvironment = new ValueFiles.Environment(
+                files,
+                context.directory(),
+                isView ? 0 : settings.valueFileThresholdBytes(),
+                this::onDamage,
+                isView ? () -> {} : collector::wake);
         this.damages = context.runtime()
                 .metrics()
                 .counter(
@@ -82,6 +99,12 @@ final class MapDbStorage implements StorageBackend {
                         "kvorum_storage_journal_bytes",
                         "Size of the storage's journal, to which changes are written before the data file.",
                         this::journalBytes);
+        context.runtime()
+                .metrics()
+                .gauge(
+                        "kvorum_storage_value_file_bytes",
+                        "Size on disk of the storage's value files, which hold large values in compressed form.",
+                        () -> current == null ? 0 : current.values().fileBytes());
     }
 
     private long journalBytes() {
@@ -89,14 +112,15 @@ final class MapDbStorage implements StorageBackend {
         return present == null ? 0 : present.journalBytes();
     }
 
-    /** Recovers what is in the directory, or begins there. */
-    static MapDbStorage open(StoreFiles files, StorageSettings settings, StorageContext context) throws IOException {
+    /** Recovers what is in the directory, or begins there. A view opens without some of its value files, so that the rest can be salvaged. */
+    static MapDbStorage open(StoreFiles files, StorageSettings settings, StorageContext context, boolean isView)
+            throws IOException {
         if (!files.exists(context.directory())) {
             files.createDirectory(context.directory());
             files.syncDirectory(context.directory().toAbsolutePath().getParent());
         }
         Generations generations = new Generations(files, context.directory());
-        MapDbStorage storage = new MapDbStorage(files, settings, generations, context);
+        MapDbStorage storage = new MapDbStorage(files, settings, generations, context, isView);
         Path present = generations.current();
         if (present == null) {
             Generation created = storage.newGeneration();
@@ -106,22 +130,53 @@ final class MapDbStorage implements StorageBackend {
             generations.switchTo(created.directory());
             storage.current = created;
         } else {
-            storage.current = Generation.open(files, present, settings, storage::onDamage);
+            storage.current = Generation.open(
+                    files, present, settings, catalog -> storage.valuesOf(present, catalog), storage::onDamage);
+            if (!isView) {
+                storage.recoverValues();
+            }
             storage.current.createMissing(context.keyspaces());
         }
-        generations.deleteOthers();
+        generations.deleteOthers(storage.current.values().directory());
         storage.scrub.start();
+        if (!storage.current.values().all().isEmpty()) {
+            storage.valueEnvironment.onWork().run();
+        }
         return storage;
     }
 
-    /** An empty store in a directory of its own. Any thread. */
+    private ValueFiles valuesOf(Path generation, ValueCatalog catalog) {
+        return new ValueFiles(valueEnvironment, catalog.identity().orElseGet(() -> newIdentity(generation)));
+    }
+
+    private ValueCatalog.Identity newIdentity(Path generation) {
+        return new ValueCatalog.Identity(
+                Generations.number(generation), context.runtime().secureRandom().nextLong());
+    }
+
+    private void recoverValues() throws IOException {
+        try {
+            current.values().recover();
+        } catch (IOException failed) {
+            current.close();
+            throw failed;
+        }
+    }
+
+    /** An empty store in a directory of its own, with value files of its own. Any thread. */
     Generation newGeneration() throws IOException {
+        Path directory = generations.allocate();
+        return newGeneration(directory, new ValueFiles(valueEnvironment, newIdentity(directory)));
+    }
+
+    /** An empty store that shares the value files of another. Any thread. */
+    Generation newGeneration(ValueFiles shared) throws IOException {
+        return newGeneration(generations.allocate(), shared);
+    }
+
+    private Generation newGeneration(Path directory, ValueFiles values) throws IOException {
         return Generation.create(
-                files,
-                generations.allocate(),
-                settings,
-                context.runtime().secureRandom().nextLong(),
-                this::onDamage);
+                files, directory, settings, context.runtime().secureRandom().nextLong(), values, this::onDamage);
     }
 
     StoreFiles files() {
@@ -148,19 +203,23 @@ final class MapDbStorage implements StorageBackend {
     private void applyTo(Generation generation, WriteBatch batch) {
         Keyspace keyspace = null;
         Tree tree = null;
+        ValueFiles values = generation.values();
         try {
             for (int i = 0; i < batch.size(); i++) {
                 if (batch.keyspace(i) != keyspace) {
                     keyspace = batch.keyspace(i);
                     tree = generation.tree(keyspace);
                 }
+                Bytes key = batch.key(i);
                 Bytes value = batch.value(i);
-                if (value != null) {
-                    tree.put(batch.key(i), value);
-                } else if (tree.delete(batch.key(i))) {
+                Bytes previous = value == null ? tree.delete(key) : tree.put(key, values.store(keyspace, key, value));
+                values.release(previous);
+                if (value == null && previous != null) {
                     generation.noteDeleted(keyspace);
                 }
             }
+        } catch (IOException failed) {
+            throw fail(Damage.ofFile("writing to " + values.directory() + " failed", failed));
         } catch (RuntimeException | Error failed) {
             // Part of the batch is in the trees and cannot be taken back
             throw fail(Damage.of("a row written by a batch", failed));
@@ -179,7 +238,7 @@ final class MapDbStorage implements StorageBackend {
 
     private Commit startCommit(Generation generation) {
         endCommit();
-        commit = new Commit(generation, generation.freeze(), this::fail);
+        commit = new Commit(generation, this::fail);
         if (!flushLane.offer(commit)) {
             commit.run();
         }
@@ -192,21 +251,58 @@ final class MapDbStorage implements StorageBackend {
         }
     }
 
-    @Override
-    public Bytes get(Keyspace keyspace, Bytes key) {
-        Generation generation = hold();
+    /** A change that the collector makes between two batches. */
+    interface Change {
+        /** An {@link IOException} must leave the store consistent. */
+        void run() throws IOException;
+    }
+
+    /** Makes a change under the writer's lock, unless {@code generation} has been replaced. */
+    void write(Generation generation, Change change) throws IOException {
+        writer.lock();
         try {
-            return get(generation.tree(keyspace), key);
+            if (usable() == generation) {
+                change.run();
+            }
+        } catch (RuntimeException | Error failed) {
+            throw fail(Damage.of("a row whose value was relocated", failed));
         } finally {
-            generation.letGo();
+            writer.unlock();
         }
     }
 
-    private static Bytes get(Tree tree, Bytes key) {
-        try {
-            return tree.get(key);
-        } catch (RuntimeException | Error failed) {
-            throw Damage.of("row " + key + " of keyspace " + tree.keyspace().name(), failed);
+    /** Commits everything so far and waits for it, but never waits while it holds the writer's lock. */
+    void commitInBackground() {
+        for (boolean started = false; !started; ) {
+            Commit awaited;
+            writer.lock();
+            try {
+                started = commit == null || commit.stage().isDone();
+                awaited = started ? startCommit(usable()) : commit;
+            } finally {
+                writer.unlock();
+            }
+            awaited.finish();
+        }
+        usable();
+    }
+
+    @Override
+    public Bytes get(Keyspace keyspace, Bytes key) {
+        try (Reading reading = read()) {
+            return reading.get(keyspace, key);
+        }
+    }
+
+    @Override
+    public void getAll(Keyspace keyspace, List<Bytes> keys, RowVisitor visitor) {
+        try (Reading reading = read()) {
+            for (Bytes key : keys) {
+                Bytes value = reading.get(keyspace, key);
+                if (value != null) {
+                    visitor.row(key, value);
+                }
+            }
         }
     }
 
@@ -217,8 +313,10 @@ final class MapDbStorage implements StorageBackend {
             MapDbSnapshot still = snapshot();
             return opened(end -> still.scan(keyspace, range, true, limit, end), still::close);
         }
-        Generation generation = hold();
-        return opened(end -> scan(generation.tree(keyspace), range, limit, end), generation::letGo);
+        Reading reading = read();
+        return opened(
+                end -> reading.values().values(scan(reading.generation().tree(keyspace), range, limit, end)),
+                reading::close);
     }
 
     /** A cursor whose {@code end} comes with its close, or at once if it cannot be opened. */
@@ -263,6 +361,7 @@ final class MapDbStorage implements StorageBackend {
                 load.row(rows.keyspace(), rows.key(), rows.value());
             }
             load.finish();
+            next.adoptValues();
             next.seal(files);
             return new LoadedGeneration(this, next);
         } catch (IOException failed) {
@@ -295,16 +394,22 @@ final class MapDbStorage implements StorageBackend {
         generations.switchTo(next.directory());
         current = next;
         commit = null;
-        old.close();
-        files.delete(old.directory());
+        delete(old);
+    }
+
+    private void delete(Generation unused) throws IOException {
+        unused.close();
+        files.delete(unused.directory());
+        if (unused.values() != current.values()) {
+            unused.values().discard();
+        }
     }
 
     /** Takes away a store that did not come to be. */
     void discard(Generation unfinished) {
         if (unfinished != null) {
             try {
-                unfinished.close();
-                files.delete(unfinished.directory());
+                delete(unfinished);
             } catch (IOException failed) {
                 throw fail(Damage.ofFile("deleting " + unfinished.directory() + " failed", failed));
             }
@@ -314,7 +419,7 @@ final class MapDbStorage implements StorageBackend {
     @Override
     public CompletionStage<Void> defragment() {
         usable();
-        Rebuild mine = new Rebuild(this);
+        Rebuild mine = new Rebuild(this, collector, valueEnvironment.thresholdBytes() > 0);
         Rebuild running = rebuild.compareAndExchange(null, mine);
         if (running != null) {
             return running.stage();
@@ -327,10 +432,10 @@ final class MapDbStorage implements StorageBackend {
     }
 
     /** The rebuild's: its snapshot and, from the same moment on, the keys that change. */
-    StorageSnapshot beginRebuild() {
+    MapDbSnapshot beginRebuild() {
         writer.lock();
         try {
-            StorageSnapshot snapshot = usable().snapshot(Long.MAX_VALUE);
+            MapDbSnapshot snapshot = usable().snapshot(Long.MAX_VALUE);
             changedKeys = new ChangedKeys();
             return snapshot;
         } finally {
@@ -357,13 +462,13 @@ final class MapDbStorage implements StorageBackend {
      */
     void finishRebuild(Rebuild finished, Generation next) throws IOException {
         writer.lock();
-        try {
-            Generation old = usable();
+        try (Reading old = read()) {
             finished.requireWanted();
             if (changedKeys.isOverflown()) {
                 throw new IllegalStateException("too much was written while the store was being rebuilt");
             }
             changedKeys.copy(old, next);
+            next.adoptValues();
             next.commit(next.freeze());
             generations.prepareSwitch(next.directory());
             finished.handOver();
@@ -413,12 +518,17 @@ final class MapDbStorage implements StorageBackend {
         return current;
     }
 
-    /** The present store for reading without the writer's lock: its file stays open until it is let go. Any thread. */
-    Generation hold() {
+    /** The present store for reading without the writer's lock: its files stay until the result is closed. Any thread. */
+    Reading read() {
         while (true) {
             Generation present = usable();
             if (present.hold()) {
-                return present;
+                Reading reading = new Reading(present, present.values().reader());
+                // A replaced tree may refer to value files that were deleted before the reader was opened
+                if (present == current) {
+                    return reading;
+                }
+                reading.close();
             }
             // Another one took its place meanwhile
         }
@@ -436,18 +546,16 @@ final class MapDbStorage implements StorageBackend {
         }
     }
 
-    private StorageException fail(StorageException cause) {
+    StorageException fail(StorageException cause) {
         failure.compareAndSet(null, cause);
         return cause;
     }
 
     @Override
     public StorageStats stats() {
-        Generation generation = hold();
-        try {
+        try (Reading reading = read()) {
+            Generation generation = reading.generation();
             return new StorageStats(generation.diskBytes(), generation.inUseBytes(), generation.pinnedBytes());
-        } finally {
-            generation.letGo();
         }
     }
 
@@ -459,6 +567,7 @@ final class MapDbStorage implements StorageBackend {
     @Override
     public void close() {
         scrub.close();
+        collector.close();
         Rebuild running = rebuild.get();
         if (running != null) {
             running.cancel();
@@ -472,6 +581,7 @@ final class MapDbStorage implements StorageBackend {
             endCommit();
             closed = true;
             current.close();
+            current.values().close();
         } catch (IOException failed) {
             throw new StorageException("closing failed: " + failed, failed);
         } finally {

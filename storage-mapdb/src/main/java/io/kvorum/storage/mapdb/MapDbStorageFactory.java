@@ -35,21 +35,21 @@ final class MapDbStorageFactory implements StorageFactory {
 
     @Override
     public StorageBackend create(Config config, StorageContext context) {
-        return open(files, config, context);
+        return open(files, config, context, false);
     }
 
     @Override
     public Optional<StorageBackend> view(Config config, StorageContext context) {
-        return Optional.of(open(new UnchangedFiles(), config, context));
+        return Optional.of(open(new UnchangedFiles(), config, context, true));
     }
 
-    private static StorageBackend open(StoreFiles files, Config config, StorageContext context) {
+    private static StorageBackend open(StoreFiles files, Config config, StorageContext context, boolean isView) {
         if (context.valueBytesRequired() > MapDbStorage.VALUE_BYTES_MAX) {
             throw new ComponentException("storage mapdb supports values of up to " + MapDbStorage.VALUE_BYTES_MAX
                     + " bytes, but " + context.valueBytesRequired() + " are required: lower --max-request-bytes");
         }
         try {
-            return MapDbStorage.open(files, StorageSettings.of(config), context);
+            return MapDbStorage.open(files, StorageSettings.of(config), context, isView);
         } catch (StorageFileDamage damage) {
             throw new StorageCorruptionException(damage.getMessage(), damage);
         } catch (IOException failed) {

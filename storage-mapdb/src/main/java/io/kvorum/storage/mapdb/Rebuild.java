@@ -3,7 +3,6 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
-import io.kvorum.spi.storage.StorageSnapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -15,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * Copies the live rows to a new store while the old one serves: snapshot, bulk load, rounds of catching up, switch
  * (STO-10). A tree never gives back the space of what was deleted from it.
  *
+ * <p>The new store shares the value files of the old one, so only references are copied. If value files are disabled, it gets the values
+ * themselves and has format 1.
+ *
  * <p>What goes wrong before the switch costs only the rebuild: the new store is deleted, the old one was not touched.
  */
 final class Rebuild implements Runnable {
@@ -25,11 +27,15 @@ final class Rebuild implements Runnable {
     private static final int LAST_ROUND_KEYS = 2_000;
 
     private final MapDbStorage storage;
+    private final ValueCollector collector;
+    private final boolean sharesValues;
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
     private volatile boolean cancelled;
     private Generation next;
 
-    Rebuild(MapDbStorage storage) {
+    Rebuild(MapDbStorage storage, ValueCollector collector, boolean sharesValues) {
+        this.collector = collector;
+        this.sharesValues = sharesValues;
         this.storage = storage;
     }
 
@@ -62,9 +68,12 @@ final class Rebuild implements Runnable {
     }
 
     private void rebuild() throws IOException {
-        try (StorageSnapshot snapshot = storage.beginRebuild()) {
+        if (sharesValues) {
+            collector.defragment(this::requireWanted);
+        }
+        try (MapDbSnapshot snapshot = storage.beginRebuild()) {
             List<Keyspace> keyspaces = storage.usable().keyspaces();
-            next = storage.newGeneration();
+            next = sharesValues ? storage.newGeneration(storage.usable().values()) : storage.newGeneration();
             BulkLoad load = new BulkLoad(next, keyspaces);
             for (Keyspace keyspace : keyspaces) {
                 copy(snapshot, keyspace, load);
@@ -77,12 +86,10 @@ final class Rebuild implements Runnable {
             if (changed.isOverflown()) {
                 throw new IllegalStateException("too much was written while the store was being rebuilt");
             }
-            Generation present = storage.hold();
-            try {
+            try (Reading present = storage.read()) {
                 changed.copy(present, next);
-            } finally {
-                present.letGo();
             }
+            next.values().sync();
             next.commit(next.freeze());
             if (changed.size() < LAST_ROUND_KEYS) {
                 break;
@@ -96,11 +103,13 @@ final class Rebuild implements Runnable {
         next = null;
     }
 
-    private void copy(StorageSnapshot snapshot, Keyspace keyspace, BulkLoad load) throws IOException {
-        try (RowCursor rows = snapshot.scan(keyspace, KeyRange.ALL, false, Integer.MAX_VALUE)) {
+    private void copy(MapDbSnapshot snapshot, Keyspace keyspace, BulkLoad load) throws IOException {
+        try (RowCursor rows = sharesValues
+                ? snapshot.scanStored(keyspace, KeyRange.ALL, false, Integer.MAX_VALUE, () -> {})
+                : snapshot.scan(keyspace, KeyRange.ALL, false, Integer.MAX_VALUE)) {
             while (rows.next()) {
                 requireWanted();
-                load.row(keyspace, rows.key(), rows.value());
+                load.storedRow(keyspace, rows.key(), rows.value());
             }
         }
     }

@@ -6,11 +6,12 @@ import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.storage.mapdb.page.Page;
+import io.kvorum.storage.mapdb.value.ValueScrub;
 import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Compares the data file with its checksums, a little each second and from the front again at the end. Rows that nobody
+ * Compares the data file and then the value files with their checksums, a little each second and from the front again at the end. Rows that nobody
  * reads for a year would be found damaged when the other members have lost theirs.
  */
 final class Scrub {
@@ -22,7 +23,7 @@ final class Scrub {
     private final NodeRuntime runtime;
     private final Lane lane;
     private final long pagesPerTurn;
-    private final Supplier<Generation> present;
+    private final Supplier<Reading> present;
     private final Metrics.Counter bytes;
     private volatile double done;
 
@@ -30,11 +31,12 @@ final class Scrub {
     private Generation scrubbed;
 
     private long next;
+    private ValueScrub values = new ValueScrub();
     private volatile Cancellable timer;
     private volatile boolean closed;
 
     /** @param present gives the store to look at, held; throws {@link StorageException} when there is none any more */
-    Scrub(NodeRuntime runtime, Lane lane, long bytesPerSecond, Supplier<Generation> present) {
+    Scrub(NodeRuntime runtime, Lane lane, long bytesPerSecond, Supplier<Reading> present) {
         this.runtime = runtime;
         this.lane = lane;
         this.pagesPerTurn = bytesPerSecond + Page.SIZE - 1 >>> Page.SHIFT;
@@ -46,25 +48,20 @@ final class Scrub {
         runtime.metrics()
                 .gauge(
                         "kvorum_storage_scrub_done_ratio",
-                        "Fraction of the data file that the current scrub pass has verified.",
+                        "Fraction of the data file and the value files that the current scrub pass has verified.",
                         () -> done);
     }
 
     /** Waits for its next turn; does nothing if the rate is 0. */
     void start() {
         if (pagesPerTurn > 0 && !closed) {
-            timer = runtime.schedule(lane, next == 0 && scrubbed != null ? ROUND_PAUSE : PAUSE, this::turn);
+            timer = runtime.schedule(lane, values.isDone() ? ROUND_PAUSE : PAUSE, this::turn);
         }
     }
 
     private void turn() {
-        try {
-            Generation generation = present.get();
-            try {
-                look(generation);
-            } finally {
-                generation.letGo();
-            }
+        try (Reading reading = present.get()) {
+            look(reading);
         } catch (StorageException over) {
             // Closed, or unusable: whoever found damage, this included, has told of it
             return;
@@ -72,8 +69,10 @@ final class Scrub {
         start();
     }
 
-    private void look(Generation generation) {
-        if (generation != scrubbed) {
+    private void look(Reading reading) {
+        Generation generation = reading.generation();
+        if (generation != scrubbed || values.isDone()) {
+            values = new ValueScrub();
             scrubbed = generation;
             next = 0;
         }
@@ -84,8 +83,12 @@ final class Scrub {
             generation.check(number);
         }
         bytes.add(end - from << Page.SHIFT);
-        done = pages == 0 ? 0 : (double) end / pages;
-        next = end == pages ? 0 : end;
+        next = end;
+        if (end == pages) {
+            bytes.add(values.advance(generation.values(), reading.values(), pagesPerTurn - (end - from) << Page.SHIFT));
+        }
+        double total = (pages << Page.SHIFT) + generation.values().fileBytes();
+        done = values.isDone() ? 1 : Math.min(1, ((end << Page.SHIFT) + values.verifiedBytes()) / total);
     }
 
     /** Begins no further turn. Any thread. */

@@ -92,6 +92,8 @@ final class MapDbStorageFaultTest {
                 storage.apply(batches.next());
             }
             flush(storage);
+            // Only the first one has values to relocate
+            storage.defragment().toCompletableFuture().join();
             long space = 1L << 30;
             files.leaveSpace(space);
             storage.defragment().toCompletableFuture().join();
@@ -206,7 +208,7 @@ final class MapDbStorageFaultTest {
 
     @Test
     void sto5_aSnapshotThatHoldsTooMuchIsLostAndTheStoreIsNot() {
-        try (StorageBackend storage = open(root.resolve("pinned"), 1 << 20)) {
+        try (StorageBackend storage = open(root.resolve("pinned"), 1 << 20, 0)) {
             for (int i = 0; i < 300; i++) {
                 storage.apply(batches.next());
             }
@@ -269,6 +271,7 @@ final class MapDbStorageFaultTest {
         MapDbStorageFactory factory = new MapDbStorageFactory(files);
         Config config = Config.builder(factory.configKeys())
                 .set(StorageSettings.UNCOMMITTED_BYTES_MAX, 1L << 20)
+                .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 0L)
                 .build();
         Path directory = root.resolve("unflushed");
         runtime = new ThreadedRuntime(directory);
@@ -309,10 +312,18 @@ final class MapDbStorageFaultTest {
     }
 
     private StorageBackend open(Path directory, long journalBytes) {
+        return open(
+                directory,
+                journalBytes,
+                StorageSettings.VALUE_FILE_THRESHOLD_BYTES.defaultValue().orElseThrow());
+    }
+
+    private StorageBackend open(Path directory, long journalBytes, long valueFileThresholdBytes) {
         MapDbStorageFactory factory = new MapDbStorageFactory(files);
         Config config = Config.builder(factory.configKeys())
                 .set(StorageSettings.JOURNAL_BYTES, journalBytes)
                 .set(StorageSettings.PINNED_BYTES_MAX, 1L << 20)
+                .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, valueFileThresholdBytes)
                 .build();
         if (runtime != null) {
             runtime.close();

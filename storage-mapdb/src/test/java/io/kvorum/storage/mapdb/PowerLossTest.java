@@ -135,6 +135,8 @@ final class PowerLossTest {
         MapDbStorageFactory factory = new MapDbStorageFactory(files);
         Config config = Config.builder(factory.configKeys())
                 .set(StorageSettings.JOURNAL_BYTES, 1L << 20)
+                // A quarter of the rows go to value files
+                .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 300L)
                 .build();
         return factory.create(config, new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20));
     }

@@ -12,13 +12,15 @@ import java.util.List;
  * @param uncommittedBytesMax memory for changes that were not flushed; beyond it the backend commits by itself
  * @param pageCacheBytes memory for pages that were read from the data file
  * @param scrubBytesPerSecond how much of the data file is compared with its checksums beside everything else
+ * @param valueFileThresholdBytes values of at least this size go to value files; 0 if none do
  */
 public record StorageSettings(
         long journalBytesMax,
         long pinnedBytesMax,
         long uncommittedBytesMax,
         long pageCacheBytes,
-        long scrubBytesPerSecond) {
+        long scrubBytesPerSecond,
+        long valueFileThresholdBytes) {
     public static final ConfigKey<Long> JOURNAL_BYTES = ConfigKey.bytes(
             "journal-bytes",
             64L << 20,
@@ -52,11 +54,23 @@ public record StorageSettings(
             4L << 20,
             0,
             1L << 30,
-            "Rate at which a background scrub reads the data file to detect corruption in rarely read"
-                    + " pages; 0 disables it");
+            "Rate at which a background scrub reads the data file and the value files to detect corruption in rarely read"
+                    + " rows; 0 disables it");
+    public static final ConfigKey<Long> VALUE_FILE_THRESHOLD_BYTES = ConfigKey.bytes(
+            "value-file-threshold-bytes",
+            2L << 10,
+            0,
+            1L << 30,
+            "Size from which a value is compressed and stored in a value file. 0 keeps new values in the B+tree and makes"
+                    + " defragmentation move the others back, which allows a rollback to a release without value files");
 
-    public static final List<ConfigKey<?>> KEYS =
-            List.of(JOURNAL_BYTES, PINNED_BYTES_MAX, UNCOMMITTED_BYTES_MAX, PAGE_CACHE_BYTES, SCRUB_BYTES_PER_SECOND);
+    public static final List<ConfigKey<?>> KEYS = List.of(
+            JOURNAL_BYTES,
+            PINNED_BYTES_MAX,
+            UNCOMMITTED_BYTES_MAX,
+            PAGE_CACHE_BYTES,
+            SCRUB_BYTES_PER_SECOND,
+            VALUE_FILE_THRESHOLD_BYTES);
 
     public static StorageSettings of(Config config) {
         return new StorageSettings(
@@ -64,6 +78,7 @@ public record StorageSettings(
                 config.get(PINNED_BYTES_MAX),
                 config.get(UNCOMMITTED_BYTES_MAX),
                 config.get(PAGE_CACHE_BYTES),
-                config.get(SCRUB_BYTES_PER_SECOND));
+                config.get(SCRUB_BYTES_PER_SECOND),
+                config.get(VALUE_FILE_THRESHOLD_BYTES));
     }
 }

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 /**
  * One open file.
  *
- * <p>For one thread at a time, and never for a client's: an interrupt would close the channel behind for everybody. Those have
- * {@link StoreReader}.
+ * <p>Reads and syncs may run beside the one thread that writes. An interrupt closes the channel for all threads, so a client's thread
+ * uses a {@link StoreReader}, or a file of its own that it can open again.
  */
 public interface StoreFile extends AutoCloseable {
     long length() throws IOException;

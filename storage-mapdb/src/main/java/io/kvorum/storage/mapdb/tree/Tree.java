@@ -75,13 +75,14 @@ public final class Tree {
         return keyspace;
     }
 
-    public void put(Bytes key, Bytes value) {
-        map.put(key, value);
+    /** Returns the previous value, or null. */
+    public Bytes put(Bytes key, Bytes value) {
+        return map.put(key, value);
     }
 
-    /** Whether there was such a row. */
-    public boolean delete(Bytes key) {
-        return map.remove(key) != null;
+    /** Returns the previous value, or null. */
+    public Bytes delete(Bytes key) {
+        return map.remove(key);
     }
 
     public Bytes get(Bytes key) {

@@ -20,7 +20,7 @@ final class NumberedBatches {
     /** The last so many rows of each keyspace are there. */
     private static final int ROWS = 30;
 
-    private static final int VALUE_BYTES = 2_000;
+    private static final int VALUE_BYTES = 3_000;
 
     private NumberedBatches() {}
 

@@ -561,6 +561,11 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
     }
 
     @Test
+    void required_largeValuesSurviveEveryOperation() {
+        LargeValues.check(this);
+    }
+
+    @Test
     void required_sto11_keysAndValuesMayBePartsOfLargerArrays() {
         try (StorageSession session = new StorageSession(this)) {
             Bytes key = Bytes.utf8("key");

@@ -180,6 +180,7 @@ class WrongStorageTest {
                 notices(
                         Sto5LiveSnapshot.class,
                         "required_sto5_aSnapshotIsFrozenAndServesSeveralReadersWhileTheWriterGoesOn"),
+                notices(Sto5LiveSnapshot.class, "required_largeValuesSurviveEveryOperation"),
                 notices(Sto6ShowsWhatIsLoaded.class, "required_sto6_loadedRowsAreSeenByNobodyBeforeTheyAreInstalled"),
                 notices(
                         Sto6LoadsWhenInstalled.class,

@@ -1,0 +1,98 @@
+package io.kvorum.storage.mapdb.value;
+
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.StorageCorruptionException;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves references that were read from the tree after this reader was opened. Keeps their files until it is closed. Any thread. */
+public final class ValueReader implements AutoCloseable {
+    private final ValueReaders readers;
+    private final ValueDirectory directory;
+    private final long marker;
+    private final long epoch;
+    private final int lastFile;
+
+    ValueReader(ValueReaders readers, ValueDirectory directory, long marker, long epoch, int lastFile) {
+        this.readers = readers;
+        this.directory = directory;
+        this.marker = marker;
+        this.epoch = epoch;
+        this.lastFile = lastFile;
+    }
+
+    boolean mayRead(ValueFile file, long retiredInEpoch) {
+        return file.number() <= lastFile && epoch <= retiredInEpoch;
+    }
+
+    /** The value of the row for which the tree holds {@code stored}; null if that is null. */
+    public @Nullable Bytes value(Bytes key, @Nullable Bytes stored) {
+        return stored == null ? null : resolve(key, stored);
+    }
+
+    private Bytes resolve(Bytes key, Bytes stored) {
+        ValueReference reference = ValueReference.decode(stored, marker);
+        if (reference == null) {
+            return stored;
+        }
+        try {
+            ValueRecord record = directory.read(reference.file(), reference.position(), reference.recordBytes());
+            if (!record.key().equals(key)) {
+                throw directory.damaged(reference.file(), reference.position(), "the record belongs to another row");
+            }
+            return record.value();
+        } catch (StorageCorruptionException damage) {
+            throw readers.report(this, damage);
+        }
+    }
+
+    /** Reads and verifies the record that starts at {@code position}, whether or not a row refers to it. */
+    public ValueRecord record(ValueFile file, long position) {
+        try {
+            return directory.read(file, position);
+        } catch (StorageCorruptionException damage) {
+            throw readers.report(this, damage);
+        }
+    }
+
+    /** Whether {@code stored} refers to the record at {@code position}. */
+    public boolean refersTo(@Nullable Bytes stored, ValueFile file, long position) {
+        ValueReference reference = stored == null ? null : ValueReference.decode(stored, marker);
+        return reference != null && reference.file() == file.number() && reference.position() == position;
+    }
+
+    /** The rows of a tree's cursor with their values. Closing the result closes {@code stored}, but not this reader. */
+    public RowCursor values(RowCursor stored) {
+        return new RowCursor() {
+            private Bytes value = Bytes.EMPTY;
+
+            @Override
+            public boolean next() {
+                boolean found = stored.next();
+                value = found ? resolve(stored.key(), stored.value()) : Bytes.EMPTY;
+                return found;
+            }
+
+            @Override
+            public Bytes key() {
+                return stored.key();
+            }
+
+            @Override
+            public Bytes value() {
+                return value;
+            }
+
+            @Override
+            public void close() {
+                stored.close();
+            }
+        };
+    }
+
+    /** May be repeated. */
+    @Override
+    public void close() {
+        readers.release(this);
+    }
+}

@@ -260,7 +260,7 @@ final class RaftLoop {
             peers.refuse(incoming.from(), refusal);
         } catch (RolledBackException rolledBack) {
             stop();
-            runtime.halt(rolledBack.getMessage(), null);
+            runtime.halt(rolledBack.getMessage(), rolledBack);
         }
     }
 

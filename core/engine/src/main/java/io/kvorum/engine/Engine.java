@@ -21,6 +21,9 @@ import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.corruption.CorruptionChecks;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.export.Exports;
+import io.kvorum.engine.join.CorruptionRecovery;
+import io.kvorum.engine.join.JoinContext;
+import io.kvorum.engine.join.Joins;
 import io.kvorum.engine.maintenance.AutomaticCompaction;
 import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
@@ -78,6 +81,7 @@ public final class Engine {
     private CallGate calls;
     private Services services;
     private CompletionStage<Void> ready;
+    private CompletionStage<Void> promoted;
 
     /**
      * Reads the state back from the backend.
@@ -228,6 +232,7 @@ public final class Engine {
         }
         CorruptionChecks corruption = hashes.checks(gate);
         ready = gate.readOnly().isPresent() ? firstLeader() : caughtUp(gate, corruption);
+        openJoins(consensus, corruption);
         ServiceWiring wiring = new ServiceWiring(
                 core,
                 consensus,
@@ -250,6 +255,15 @@ public final class Engine {
                 .start(core.config.compaction().retention());
         corruption.start();
         watches.watchLeader();
+    }
+
+    private void openJoins(Consensus consensus, CorruptionChecks corruption) {
+        JoinContext context = peerServices.joinContext(consensus);
+        Joins joins = peerServices.openJoins(context);
+        components.add(joins);
+        promoted = joins.promoted();
+        ready.thenRun(joins::onReady);
+        ready.thenRun(new CorruptionRecovery(context, core.leader, peers, corruption, core.proposals)::start);
     }
 
     private CompletionStage<Void> caughtUp(ReadGate gate, CorruptionChecks corruption) {
@@ -284,6 +298,11 @@ public final class Engine {
      */
     public CompletionStage<Void> ready() {
         return ready;
+    }
+
+    /** Completes after {@link #ready}, and for a member that joined automatically, when it has been promoted. After {@link #start}. */
+    public CompletionStage<Void> promoted() {
+        return promoted;
     }
 
     /**

@@ -2,9 +2,12 @@ package io.kvorum.engine;
 
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.cluster.MembersAnswers;
+import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.forward.LeaderCalls;
+import io.kvorum.engine.join.JoinContext;
+import io.kvorum.engine.join.Joins;
 import io.kvorum.engine.lease.LeaseAnswers;
 import io.kvorum.engine.lease.LeaseAuthority;
 import io.kvorum.engine.lease.LeaseCalls;
@@ -37,6 +40,7 @@ final class PeerServices implements Component {
     private final LeaderCalls membershipCalls;
     private final MembershipChanges changes;
     private LeaderCalls leaseCalls;
+    private volatile Optional<Joins> joins = Optional.empty();
 
     /** @param peers not started yet */
     PeerServices(
@@ -52,7 +56,7 @@ final class PeerServices implements Component {
         this.peers = peers;
         this.cluster = cluster;
         this.leader = leader;
-        MembersAnswers.listen(peers, config, cluster);
+        MembersAnswers.listen(peers, config, cluster, call -> joins.flatMap(open -> open.onCall(call)));
         QuorumRules quorum = new QuorumRules(config.member().id(), peers, runtime.clock());
         leaderChanges = new LeaderChanges(config, runtime, applyLane, cluster, leader, quorum);
         // An attempt takes as long as it takes: a change that was handed over must not be asked for twice.
@@ -64,6 +68,17 @@ final class PeerServices implements Component {
 
     void start(Consensus consensus, ReadGate gate) {
         leaderChanges.start(consensus, gate);
+    }
+
+    JoinContext joinContext(Consensus consensus) {
+        return new JoinContext(config, runtime, applyLane, cluster, consensus, leaderChanges);
+    }
+
+    /** Accepts join requests from now on. Once, before the peers start. */
+    Joins openJoins(JoinContext context) {
+        Joins opened = new Joins(context, peers.channel(MembersProtocol.MEMBERS_CHANNEL));
+        joins = Optional.of(opened);
+        return opened;
     }
 
     /** Makes this member answer for leases as a leader, and ask the leader as a follower. Once, before the peers start. */

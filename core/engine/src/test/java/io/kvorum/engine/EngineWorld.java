@@ -55,6 +55,10 @@ final class EngineWorld {
     final SharedLog log = new SharedLog(simulation);
     final Map<MemberId, Node> nodes = new TreeMap<>();
     Consumer<Node> beforeStart = node -> {};
+
+    /** The peer URLs of members that do not listen on the URL made from their ID. */
+    final Map<MemberId, String> urls = new TreeMap<>();
+
     private final Map<MemberId, SimulatedDisk> disks = new TreeMap<>();
 
     /** One member; {@code answers} of its calls are kept by the test. */
@@ -153,7 +157,8 @@ final class EngineWorld {
         PeerTransport peers = new SimulatedPeerTransportFactory(network)
                 .create(
                         Config.defaults(List.of()),
-                        new FixedPeerContext(runtime, id, CLUSTER_ID, "shared", List.of(url(id.value()))));
+                        new FixedPeerContext(
+                                runtime, id, CLUSTER_ID, "shared", List.of(urls.getOrDefault(id, url(id.value())))));
         Engine engine = new Engine(
                 settings.apply(config(id)),
                 runtime,

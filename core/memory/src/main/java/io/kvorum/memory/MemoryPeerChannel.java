@@ -69,7 +69,7 @@ final class MemoryPeerChannel implements PeerChannel {
 
     private void handle(MemoryPeerTransport target, Bytes request, CompletableFuture<Bytes> answer) {
         boolean member = target.accepts(transport);
-        boolean open = transport.stranger() && OpenChannel.isOpen(name);
+        boolean open = (transport.stranger() || target.stranger()) && OpenChannel.isOpen(name);
         if (!member && !open) {
             answer.completeExceptionally(
                     new PeerCallException(Outcome.REFUSED, "channel " + name + " accepts only cluster members"));

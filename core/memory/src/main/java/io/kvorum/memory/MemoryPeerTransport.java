@@ -165,7 +165,7 @@ final class MemoryPeerTransport implements PeerTransport {
         return membership.find(id).map(Member::peerUrls).stream()
                 .flatMap(urls -> urls.stream().map(listeners::get))
                 .filter(Objects::nonNull)
-                .filter(listener -> id.equals(listener.memberId()))
+                .filter(listener -> !listener.stranger() && id.equals(listener.memberId()))
                 .findFirst()
                 .or(() -> Optional.ofNullable(met.get(id)).filter(listeners::containsValue))
                 .orElse(null);

@@ -5,5 +5,11 @@ package io.kvorum.engine.config;
  *
  * @param strict whether those that endanger the quorum are refused (R274)
  * @param learnersMax learners that the cluster may have (R276)
+ * @param join how members are added without an operator
  */
-public record Reconfiguration(boolean strict, int learnersMax) {}
+public record Reconfiguration(boolean strict, int learnersMax, JoinPolicy join) {
+
+    public Reconfiguration(boolean strict, int learnersMax) {
+        this(strict, learnersMax, JoinPolicy.DEFAULT);
+    }
+}

@@ -8,6 +8,7 @@ import io.kvorum.engine.apply.EntryHashes;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.read.ReadGate;
+import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.runtime.Lane;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -117,11 +119,37 @@ public final class CorruptionChecks {
                                 if (areEqual(histories) && areEqual(rows)) {
                                     passed.complete(null);
                                 } else {
-                                    runtime.halt(self() + " found data inconsistency with peers", null);
+                                    haltInconsistent(List.of(verdict(histories), verdict(rows)));
                                 }
                             });
                         })));
         return passed;
+    }
+
+    /** Only a member that a majority contradicts is known to be the wrong one, and may be replaced. */
+    private void haltInconsistent(List<HashVerdict> verdicts) {
+        String reason = self() + " found data inconsistency with peers";
+        boolean replace = config.reconfiguration().join().autoRejoin()
+                && verdicts.stream().anyMatch(verdict -> verdict.deviating().contains(self()));
+        runtime.halt(reason, replace ? new DataLossException(reason) : null);
+    }
+
+    /**
+     * Compares once. On the lane.
+     *
+     * @param then gets the members whose hashes could be compared, including this one; none if any two differ
+     */
+    public void agreeing(Consumer<Set<MemberId>> then) {
+        hash(
+                0,
+                own -> ask(own.hashRevision(), reports -> {
+                    Map<MemberId, Integer> histories = comparable(own, reports);
+                    states.gather(others(), rows -> {
+                        Set<MemberId> compared = new TreeSet<>(histories.keySet());
+                        compared.retainAll(rows.keySet());
+                        then.accept(areEqual(histories) && areEqual(rows) ? compared : Set.of());
+                    });
+                }));
     }
 
     private static boolean areEqual(Map<MemberId, Integer> hashes) {

@@ -15,12 +15,14 @@ import io.kvorum.spi.peer.PeerReceiver;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.cluster.ClusterState;
+import io.kvorum.state.cluster.ClusterView;
 import io.kvorum.state.command.CallAnswer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * The leader's part of changes of membership: one at a time (R285). A change is judged when this member has applied all
@@ -89,11 +91,35 @@ public final class LeaderChanges implements PeerReceiver {
         } catch (IllegalArgumentException malformed) {
             return CompletableFuture.failedFuture(malformed);
         }
-        Change change = new Change(decoded);
+        Change change = new Change(decoded, Optional.empty());
         if (!lane.offer(() -> enqueue(change))) {
             change.refuse(ErrorCode.TOO_MANY_REQUESTS);
         }
         return change.answer;
+    }
+
+    /**
+     * Makes a change that this member has decided as the leader. An addition is exempt from the rules for operators, because a
+     * replacement shares the peer URLs of the old member.
+     *
+     * @param decidedOn the change fails unless the members are still the same when its turn comes
+     * @param done gets the failure, or nothing once the change is applied; runs on the apply lane
+     */
+    public void submit(MembershipChange wanted, ClusterView decidedOn, Consumer<Optional<KvorumException>> done) {
+        Bytes context = ChangeRequest.context(
+                config.member().id(), runtime.random("automatic-change").nextLong());
+        Change change = new Change(new ChangeRequest(wanted, context), Optional.of(decidedOn));
+        change.answer.thenAccept(answer -> done.accept(failureIn(answer)));
+        enqueue(change);
+    }
+
+    private static Optional<KvorumException> failureIn(Bytes answer) {
+        try {
+            CallAnswer.open(answer);
+            return Optional.empty();
+        } catch (KvorumException failure) {
+            return Optional.of(failure);
+        }
     }
 
     /** A change of membership with this context, which may be empty (CON-13), was applied. */
@@ -148,13 +174,15 @@ public final class LeaderChanges implements PeerReceiver {
     /** One change, from its arrival to its answer. */
     private final class Change implements ReadGate.Passage {
         private final ChangeRequest request;
+        private final Optional<ClusterView> decidedOn;
         private final CompletableFuture<Bytes> answer = new CompletableFuture<>();
         private boolean handedOver;
         private long term;
         private int retries;
 
-        Change(ChangeRequest request) {
+        Change(ChangeRequest request, Optional<ClusterView> decidedOn) {
             this.request = request;
+            this.decidedOn = decidedOn;
         }
 
         /** Without a context the effect tells, as there is one change at a time. */
@@ -185,7 +213,13 @@ public final class LeaderChanges implements PeerReceiver {
             }
             MembershipChange change = request.change();
             try {
-                rules.check(cluster.view(), change, consensus.status());
+                if (decidedOn.isPresent()
+                        && !decidedOn.get().members().equals(cluster.view().members())) {
+                    throw new KvorumException(ErrorCode.PROPOSAL_DROPPED);
+                }
+                if (decidedOn.isEmpty() || !(change instanceof MembershipChange.Add)) {
+                    rules.check(cluster.view(), change, consensus.status());
+                }
                 if (change instanceof MembershipChange.Promote
                         && config.reconfiguration().strict()) {
                     quorum.check(cluster.view(), change);

@@ -90,7 +90,7 @@ final class SimulatedPeerChannel implements PeerChannel {
 
     private void handle(SimulatedPeerTransport target, Bytes request, CompletableFuture<Bytes> answer) {
         boolean member = target.accepts(transport);
-        boolean open = transport.stranger() && OpenChannel.isOpen(name);
+        boolean open = (transport.stranger() || target.stranger()) && OpenChannel.isOpen(name);
         if (!member && !open) {
             answerLater(
                     target,

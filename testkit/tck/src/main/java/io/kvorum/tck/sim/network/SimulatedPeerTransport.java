@@ -147,7 +147,7 @@ final class SimulatedPeerTransport implements PeerTransport {
     private SimulatedPeerTransport find(MemberId member, List<String> urls) {
         for (String url : urls) {
             SimulatedPeerTransport found = network.find(memberId(), url);
-            if (found != null && found.memberId().equals(member)) {
+            if (found != null && !found.stranger() && found.memberId().equals(member)) {
                 return found;
             }
         }

@@ -25,6 +25,11 @@ final class HandshakeRules {
         if (version.isPresent()) {
             return version;
         }
+        if (self.stranger()) {
+            return openToStrangers
+                    ? Optional.empty()
+                    : refusal(RefusalReason.MEMBERS_ONLY, "the process at this address is waiting to enter a cluster");
+        }
         if (sender.stranger()) {
             return openToStrangers
                     ? Optional.empty()

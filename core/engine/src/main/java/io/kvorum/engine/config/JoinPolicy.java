@@ -1,0 +1,25 @@
+package io.kvorum.engine.config;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How this member handles automatic joins and replacements.
+ *
+ * @param autoRejoin whether it stops to be replaced when it is found corrupt, and clears the alarm of a replaced member as the leader
+ * @param secret required from a new address if present
+ * @param peersVerified whether the peer port accepts only verified certificates, which authorises a new address if there is no secret
+ * @param promotionDelay how long a learner must stay caught up
+ * @param backoff the first delay for an address that is replaced repeatedly; zero for none
+ */
+public record JoinPolicy(
+        boolean autoRejoin,
+        Optional<JoinSecret> secret,
+        boolean peersVerified,
+        Duration promotionDelay,
+        Duration backoff) {
+
+    /** Replaces members on their request, and admits no new address. */
+    public static final JoinPolicy DEFAULT =
+            new JoinPolicy(false, Optional.empty(), false, Duration.ofSeconds(5), Duration.ofSeconds(10));
+}

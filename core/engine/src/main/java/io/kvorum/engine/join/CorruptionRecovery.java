@@ -1,0 +1,119 @@
+package io.kvorum.engine.join;
+
+import io.kvorum.api.etcdserverpb.AlarmRequest;
+import io.kvorum.api.etcdserverpb.AlarmType;
+import io.kvorum.engine.admission.Proposals;
+import io.kvorum.engine.cluster.KnownLeader;
+import io.kvorum.engine.corruption.CorruptionChecks;
+import io.kvorum.spi.DataLossException;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.peer.PeerState;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.state.cluster.ClusterView;
+import io.kvorum.state.command.Operations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * With {@code --auto-rejoin}: stops a member that the CORRUPT alarm names, so that it is replaced, and lets the leader clear the alarm of
+ * a removed member once the hashes agree. Runs on the apply lane.
+ */
+public final class CorruptionRecovery {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CorruptionRecovery.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** A comparison reads all data on every member. */
+    private static final Duration INTERVAL_AFTER_DISAGREEMENT = Duration.ofSeconds(10);
+
+    private final JoinContext context;
+    private final KnownLeader leader;
+    private final PeerTransport peers;
+    private final CorruptionChecks checks;
+    private final Proposals proposals;
+
+    public CorruptionRecovery(
+            JoinContext context,
+            KnownLeader leader,
+            PeerTransport peers,
+            CorruptionChecks checks,
+            Proposals proposals) {
+        this.context = context;
+        this.leader = leader;
+        this.peers = peers;
+        this.checks = checks;
+        this.proposals = proposals;
+    }
+
+    /** Call it after the member has caught up, because an alarm in older entries may have been cleared since. Any thread. */
+    public void start() {
+        if (context.policy().autoRejoin()) {
+            checkAfter(Duration.ZERO);
+        }
+    }
+
+    private void checkAfter(Duration delay) {
+        context.runtime().schedule(context.lane(), delay, this::check);
+    }
+
+    private void check() {
+        ClusterView view = context.cluster().view();
+        if (view.isCorrupt(context.self()) && canBeReplaced(view)) {
+            String reason = "this member's data differs from that of the majority";
+            context.runtime().halt(reason, new DataLossException(reason));
+            return;
+        }
+        List<MemberId> replaced =
+                view.removed().stream().filter(view::isCorrupt).toList();
+        boolean learnerCatchesUp = view.members().stream()
+                .anyMatch(member -> JoinIds.awaitsPromotion(member) && isConnected(JoinIds.idOf(member)));
+        if (replaced.isEmpty() || !leader.isSelf() || learnerCatchesUp) {
+            checkAfter(INTERVAL);
+            return;
+        }
+        checks.agreeing(members -> {
+            // A replacement that has not started yet has no hash, and gets a copy of the data that was compared.
+            boolean agreed = isMajority(context.cluster().view(), members);
+            if (agreed) {
+                replaced.forEach(this::clearAlarm);
+            }
+            checkAfter(agreed ? INTERVAL : INTERVAL_AFTER_DISAGREEMENT);
+        });
+    }
+
+    /** Otherwise stopping would only cost the cluster its quorum. */
+    private boolean canBeReplaced(ClusterView view) {
+        long others = view.voters().stream()
+                .map(JoinIds::idOf)
+                .filter(id -> !view.isCorrupt(id) && isConnected(id))
+                .count();
+        return others > view.voters().size() / 2;
+    }
+
+    private boolean isConnected(MemberId id) {
+        return peers.peerState(id).filter(PeerState::connected).isPresent();
+    }
+
+    private static boolean isMajority(ClusterView view, Set<MemberId> members) {
+        return view.voters().stream()
+                        .map(JoinIds::idOf)
+                        .filter(members::contains)
+                        .count()
+                > view.voters().size() / 2;
+    }
+
+    private void clearAlarm(MemberId id) {
+        LOG.info("the members' hashes agree; clearing the CORRUPT alarm of the removed member {}", id);
+        proposals.proposeInternal(
+                Operations.ALARM,
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setMemberID(id.value())
+                        .setAlarm(AlarmType.CORRUPT)
+                        .build(),
+                0);
+    }
+}

@@ -1,0 +1,124 @@
+package io.kvorum.engine.join;
+
+import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.engine.component.Component;
+import io.kvorum.engine.join.JoinMessage.Declined;
+import io.kvorum.engine.join.JoinMessage.Reason;
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.peer.PeerChannel;
+import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.state.cluster.ClusterView;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A running member's side of automatic joins and replacements. Runs on the apply lane, unless a method says otherwise. */
+public final class Joins implements Component {
+
+    private final JoinContext context;
+    private final ReplacementHistory history;
+    private final JoinProgress progress;
+    private final JoinRequests requests;
+    private final CompletableFuture<Void> promoted = new CompletableFuture<>();
+
+    /** Null until the member has caught up, so that replayed replacements do not count as recent. */
+    private @Nullable ClusterView previous;
+
+    /** @param channel the members channel, for callbacks */
+    public Joins(JoinContext context, PeerChannel channel) {
+        this.context = context;
+        this.history = new ReplacementHistory(
+                context.runtime().clock(), context.policy().backoff());
+        this.progress = new JoinProgress(context);
+        this.requests =
+                new JoinRequests(context, new JoinCalls(context.runtime(), context.lane(), channel), progress, history);
+        Metrics metrics = context.runtime().metrics();
+        metrics.gauge(
+                "kvorum_member_joins_in_progress",
+                "Number of joining or replacing learners that have not been promoted yet.",
+                () -> (double) context.cluster().view().members().stream()
+                        .filter(JoinIds::awaitsPromotion)
+                        .count());
+        metrics.gauge(
+                "kvorum_member_recent_replacements",
+                "Highest number of automatic replacements of one member in the last hour.",
+                history::highestCount);
+    }
+
+    /** The member has caught up. Any thread. */
+    public void onReady() {
+        context.runtime().schedule(context.lane(), Duration.ZERO, () -> {
+            previous = context.cluster().view();
+            onMembershipChanged();
+        });
+    }
+
+    /** Completes when the member has caught up and is not a learner that awaits its promotion. Any thread. */
+    public CompletionStage<Void> promoted() {
+        return promoted.minimalCompletionStage();
+    }
+
+    /**
+     * Handles a non-empty call on the members channel. Any thread.
+     *
+     * @return empty if the response is the member list
+     */
+    public Optional<CompletionStage<Bytes>> onCall(Bytes call) {
+        JoinMessage message;
+        try {
+            message = JoinCodec.decodeRequest(call);
+        } catch (IllegalArgumentException malformed) {
+            return Optional.of(CompletableFuture.failedFuture(malformed));
+        }
+        if (!(message instanceof JoinMessage.Request request)) {
+            return Optional.empty();
+        }
+        CompletableFuture<JoinMessage> response = new CompletableFuture<>();
+        if (!context.lane().offer(() -> requests.handle(request, response::complete))) {
+            response.complete(new Declined(Reason.NOT_LEADER, ""));
+        }
+        return Optional.of(response.thenApply(JoinCodec::encode));
+    }
+
+    @Override
+    public void onMembershipApplied(Bytes changeContext) {
+        onMembershipChanged();
+    }
+
+    @Override
+    public void onReset() {
+        onMembershipChanged();
+    }
+
+    @Override
+    public void onLeading(long term) {
+        progress.setLeading(true);
+    }
+
+    @Override
+    public void onFollowing() {
+        progress.setLeading(false);
+    }
+
+    private void onMembershipChanged() {
+        progress.wake();
+        if (previous == null) {
+            return;
+        }
+        ClusterView view = context.cluster().view();
+        for (Member member : view.members()) {
+            boolean replacement = JoinIds.purposeOf(JoinIds.idOf(member))
+                    .filter(purpose -> purpose != JoinIds.Purpose.JOIN)
+                    .isPresent();
+            if (replacement && previous.find(JoinIds.idOf(member)).isEmpty()) {
+                history.record(member.getPeerURLsList());
+            }
+        }
+        previous = view;
+        if (view.find(context.self()).filter(JoinIds::awaitsPromotion).isEmpty()) {
+            promoted.complete(null);
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.kvorum.engine;
+
+import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.config.JoinPolicy;
+import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.engine.config.Reconfiguration;
+import io.kvorum.engine.join.Applicant;
+import io.kvorum.engine.join.Application;
+import io.kvorum.engine.join.Decision;
+import io.kvorum.engine.join.Founders;
+import io.kvorum.engine.join.LocalData;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.tck.FixedPeerContext;
+import io.kvorum.tck.sim.SimulatedRuntime;
+import io.kvorum.tck.sim.network.SimulatedPeerTransportFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+
+/** An {@link EngineWorld} with applicants. */
+final class JoinWorld {
+
+    final EngineWorld world;
+    private final int size;
+    private final JoinPolicy policy;
+    private int processes;
+
+    record Process(
+            String url,
+            Applicant applicant,
+            PeerTransport peers,
+            SimulatedRuntime runtime,
+            AtomicBoolean agreed,
+            CompletableFuture<Decision> decision) {}
+
+    /** @param running how many of the founders run */
+    JoinWorld(int size, int running, JoinPolicy policy) {
+        this.size = size;
+        this.policy = policy;
+        this.world = EngineWorld.of(size, this::configure, running);
+    }
+
+    static JoinPolicy policy(Optional<String> secret, boolean peersVerified) {
+        return new JoinPolicy(
+                true, secret.map(JoinSecret::new), peersVerified, Duration.ofSeconds(5), Duration.ofMinutes(2));
+    }
+
+    EngineConfig configure(EngineConfig config) {
+        return new EngineConfig(
+                config.member(),
+                config.timing(),
+                config.limits(),
+                config.compaction(),
+                new Reconfiguration(true, 1, policy),
+                config.authentication(),
+                config.upkeep());
+    }
+
+    void kill(MemberId id) {
+        world.node(id.value()).runtime().crash();
+        world.log.members.remove(id);
+    }
+
+    /** Kills a founder and starts it again without data. */
+    Process wipe(int founder) {
+        kill(new MemberId(founder));
+        return founder(founder, new LocalData.Empty());
+    }
+
+    Process founder(int number, LocalData data) {
+        return apply(founderApplication(number, data));
+    }
+
+    Application founderApplication(int number, LocalData data) {
+        List<Member> members = IntStream.rangeClosed(1, size)
+                .mapToObj(n -> new Member(new MemberId(n), List.of(EngineWorld.url(n)), false))
+                .toList();
+        Founders founders =
+                new Founders(EngineWorld.CLUSTER_ID, new MemberId(number), new Membership(members, List.of()));
+        return new Application(
+                "n" + number,
+                List.of(EngineWorld.url(number)),
+                Optional.of(founders),
+                List.of(),
+                true,
+                false,
+                false,
+                Optional.empty(),
+                data);
+    }
+
+    /** Starts a process with {@code --join} that knows its own URL and that of one follower. */
+    Process joiner(int number, Optional<String> secret, boolean autoRejoin, LocalData data) {
+        String url = EngineWorld.url(number);
+        return apply(new Application(
+                "n" + number,
+                List.of(url),
+                Optional.empty(),
+                List.of(url, EngineWorld.url(Math.min(2, size))),
+                autoRejoin,
+                true,
+                false,
+                secret.map(JoinSecret::new),
+                data));
+    }
+
+    Process apply(Application application) {
+        return apply(application, application.peerUrls().get(0));
+    }
+
+    Process apply(Application application, String listenUrl) {
+        String name = "applicant" + ++processes;
+        SimulatedRuntime runtime = new SimulatedRuntime(world.simulation, name, Path.of(name));
+        PeerTransport peers = new SimulatedPeerTransportFactory(world.network)
+                .create(
+                        Config.defaults(List.of()),
+                        new FixedPeerContext(runtime, new MemberId(-processes), 0, "shared", List.of(listenUrl)));
+        AtomicBoolean agreed = new AtomicBoolean();
+        Applicant applicant = new Applicant(application, runtime, peers, () -> agreed.set(true));
+        peers.start();
+        return new Process(
+                listenUrl, applicant, peers, runtime, agreed, applicant.start().toCompletableFuture());
+    }
+
+    Decision await(Process process) {
+        if (!world.simulation.runUntil(process.decision()::isDone, EngineWorld.PATIENCE)) {
+            throw new AssertionError("still waiting: " + process.applicant().waitingFor());
+        }
+        return process.decision().join();
+    }
+
+    /** Waits until the process is admitted, and ends it. */
+    MemberId admitted(Process process) {
+        MemberId id = ((Decision.Join) await(process)).id();
+        process.peers().close();
+        world.urls.put(id, process.url());
+        return id;
+    }
+
+    /** Waits until the process is admitted, and starts its member. */
+    MemberId enter(Process process) {
+        MemberId id = admitted(process);
+        world.start(id.value(), this::configure);
+        return id;
+    }
+
+    /** Runs for a minute, and returns why the process is still waiting. */
+    String stillWaiting(Process process) {
+        world.run(Duration.ofMinutes(1));
+        if (process.decision().isDone()) {
+            throw new AssertionError("it has decided: " + process.decision().join());
+        }
+        return process.applicant().waitingFor();
+    }
+
+    Membership membership() {
+        return world.log.membership;
+    }
+}

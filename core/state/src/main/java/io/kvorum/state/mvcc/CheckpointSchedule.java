@@ -12,8 +12,16 @@ final class CheckpointSchedule {
     /** Adding a row to the index takes a start about as long as reading this many bytes. */
     private static final int ROW_BYTES = 256;
 
+    /** Large rows are quick to read for their size, so each pays for no more than this many bytes of a checkpoint. */
+    private static final int COST_BYTES_PER_ROW = 1_024;
+
+    /** That postpones a checkpoint to at most this many intervals: 1 GiB by default, which a start reads in a few seconds. */
+    private static final int INTERVALS_MAX = 16;
+
     /** What a start would have to read beside the checkpoint. */
     private long replayBytes;
+
+    private long replayRows;
 
     /** Size of the last full checkpoint, or of what was written of it; 0 if there is none. */
     private long fullBytes;
@@ -32,6 +40,7 @@ final class CheckpointSchedule {
 
     void noteRow(int bytes) {
         replayBytes += ROW_BYTES + bytes;
+        replayRows++;
     }
 
     /**
@@ -49,6 +58,7 @@ final class CheckpointSchedule {
     /** Goes on with the counts of other rows. A checkpoint under way must still end. */
     void takeOver(CheckpointSchedule other) {
         replayBytes = other.replayBytes;
+        replayRows = other.replayRows;
         fullBytes = other.fullBytes;
         base = other.base;
         differentialBytes = other.differentialBytes;
@@ -62,8 +72,9 @@ final class CheckpointSchedule {
      */
     boolean isDue(long intervalBytes, long compactRevision, double changedShare) {
         long cost = Math.min(fullBytes, 2 * nextDifferentialBytes(changedShare));
-        return !writing
-                && (replayBytes >= Math.max(intervalBytes, cost) || (fullBytes > 0 && compactRevision != compacted));
+        boolean enoughRows = replayRows * COST_BYTES_PER_ROW >= cost || replayBytes / INTERVALS_MAX >= intervalBytes;
+        boolean enoughWrites = enoughRows && replayBytes >= Math.max(intervalBytes, cost);
+        return !writing && (enoughWrites || (fullBytes > 0 && compactRevision != compacted));
     }
 
     /**
@@ -82,6 +93,7 @@ final class CheckpointSchedule {
     void begin(long compactRevision) {
         writing = true;
         replayBytes = 0;
+        replayRows = 0;
         base = null;
         compacted = compactRevision;
     }

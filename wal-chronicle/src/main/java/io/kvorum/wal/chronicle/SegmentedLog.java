@@ -142,7 +142,7 @@ final class SegmentedLog implements WriteAheadLog {
         // A second round is needed only if the first segment of a start is too small for the record
         while (active == null || !active.fits(length)) {
             try {
-                flushActive();
+                finishActive();
                 activate(supply.take());
             } catch (WalFullException full) {
                 throw full;
@@ -153,9 +153,11 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     /** Closing an appender, in the background, must have nothing left to write. */
-    private void flushActive() throws IOException {
+    private void finishActive() throws IOException {
         if (active != null) {
             active.appender().flush();
+            long records = activeSegment.lastLsn() + 1 - activeSegment.firstLsn();
+            supply.noteFilled(active.appender().end(), records, activeSegment.syncs());
         }
     }
 

@@ -22,7 +22,10 @@ abstract class SegmentedLogFactory implements WalFactory {
             "Size of a write-ahead log segment. The maximum record size is a quarter of it, minus 1 KiB.");
 
     static final ConfigKey<Boolean> PREALLOCATE = ConfigKey.bool(
-            "preallocate", true, "Preallocates each segment before use. If false, a full disk is detected later.");
+            "preallocate",
+            true,
+            "Preallocates each segment before use, except under a heavy load of large writes while the disk has 2 GiB free."
+                    + " If false, a full disk is detected later.");
 
     static final ConfigKey<Boolean> NO_SYNCS = ConfigKey.bool(
                     "unsafe-no-fsync",

@@ -7,6 +7,9 @@
  * one queue per segment and a new segment at every start, so that nothing is ever appended behind a torn tail. Chronicle's own
  * rolling queue and its {@code sync()} were measured to lose acknowledged records.
  *
+ * <p>While large records arrive in large batches and the disk has ample space, both logs append to segments that are not preallocated,
+ * through a file channel, which halves the bytes written.
+ *
  * <table>
  * <caption>Layout of the directory</caption>
  * <tr><td>{@code LOCK}</td><td>locked while the log is open; holds the pid of the process that has it</td></tr>

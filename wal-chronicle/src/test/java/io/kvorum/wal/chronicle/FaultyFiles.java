@@ -15,6 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The real file system with faults that a test switches on. */
 class FaultyFiles implements SegmentFiles {
+    /** So little that all segments are preallocated, whatever the real disk has. */
+    private static final long USABLE_BYTES_MAX = 1L << 30;
+
     private final SegmentFiles real;
     volatile boolean failForce;
     volatile boolean failAppend;
@@ -93,7 +96,7 @@ class FaultyFiles implements SegmentFiles {
 
     @Override
     public long usableBytes(Path directory) throws IOException {
-        return noSpace ? 0 : real.usableBytes(directory);
+        return noSpace ? 0 : Math.min(USABLE_BYTES_MAX, real.usableBytes(directory));
     }
 
     private final class FaultyFile implements SegmentFile {

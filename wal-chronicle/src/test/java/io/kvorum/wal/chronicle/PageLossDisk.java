@@ -95,7 +95,8 @@ final class PageLossDisk implements SegmentFiles {
     }
 
     private byte[] mixture(Path file, SplittableRandom random) throws IOException {
-        byte[] current = Files.readAllBytes(file);
+        byte[] written = Files.readAllBytes(file);
+        byte[] current = Arrays.copyOf(written, (written.length + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES);
         byte[] image = Arrays.copyOf(durable.getOrDefault(file, new byte[0]), current.length);
         int kept = random.nextInt(10, 91);
         for (int page = 0; page < current.length; page += PAGE_BYTES) {
@@ -110,7 +111,9 @@ final class PageLossDisk implements SegmentFiles {
                 System.arraycopy(current, page, image, page, PAGE_BYTES);
             }
         }
-        return image;
+        // A file that grew may have any length since its last force
+        int forced = Math.min(written.length, durable.getOrDefault(file, new byte[0]).length);
+        return Arrays.copyOf(image, random.nextBoolean() ? written.length : random.nextInt(forced, written.length + 1));
     }
 
     private synchronized void forced(Path file) throws IOException {
@@ -207,7 +210,13 @@ final class PageLossDisk implements SegmentFiles {
     }
 
     @Override
+    public SegmentAppender growingAppender(Path segmentDirectory) throws IOException {
+        return real.growingAppender(segmentDirectory);
+    }
+
+    @Override
     public long usableBytes(Path directory) throws IOException {
-        return real.usableBytes(directory);
+        // Ample, so that segments with large records are not preallocated
+        return 1L << 40;
     }
 }

@@ -39,6 +39,13 @@ public interface SegmentFiles {
     /** Makes the file of a segment in its directory; may throw anything that Chronicle throws. */
     SegmentAppender appender(Path segmentDirectory, long segmentBytes) throws IOException;
 
+    /** Makes the file of a segment that is not preallocated; each append reports at once if there is no space for it. */
+    default SegmentAppender growingAppender(Path segmentDirectory) throws IOException {
+        Path file = SegmentLayout.file(segmentDirectory);
+        create(file);
+        return new ChannelAppender(open(file), false);
+    }
+
     /** Deletes what Chronicle keeps of a segment for the processes that use it: nobody does. */
     default void deleteTable(Path segmentDirectory) throws IOException {
         Files.deleteIfExists(segmentDirectory.resolve(SegmentLayout.CHRONICLE_TABLE));

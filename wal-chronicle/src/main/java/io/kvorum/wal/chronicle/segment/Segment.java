@@ -29,6 +29,7 @@ public final class Segment {
     private final long markPosition;
     private final long firstLsn;
     private final AtomicInteger references = new AtomicInteger(1);
+    private final AtomicInteger syncs = new AtomicInteger();
     private volatile long lastLsn;
     private volatile int[] positions = new int[64];
 
@@ -89,6 +90,12 @@ public final class Segment {
 
     public void force() throws IOException {
         file.force(false);
+        syncs.incrementAndGet();
+    }
+
+    /** How often {@link #force} has succeeded. */
+    public int syncs() {
+        return syncs.get();
     }
 
     /** Notes what is durable. Where there is no space even for that, the old mark stays: it says less, and is true. */

@@ -20,11 +20,15 @@ public final class SegmentMaker {
     /** Left free for everything else that must still be written when the log has taken its share. */
     private static final long FREE_BYTES_MIN = 16L << 20;
 
+    /** With less free space, segments are always preallocated, so that a full disk is noticed while the log still has room. */
+    private static final long AMPLE_FREE_BYTES = 2L << 30;
+
     private final Path log;
     private final SegmentFiles files;
     private final boolean preallocate;
     private final RecordEncoder encoder;
     private long nextNumber;
+    private volatile boolean bulkWrites;
 
     public SegmentMaker(Path log, SegmentFiles files, boolean preallocate, long logIdentity, long nextNumber) {
         this.log = log;
@@ -34,12 +38,18 @@ public final class SegmentMaker {
         this.nextNumber = nextNumber;
     }
 
+    /** Sets whether the log is under a load for which preallocation costs more than it saves. Any thread. */
+    void expectBulkWrites(boolean expected) {
+        bulkWrites = expected;
+    }
+
     /**
      * Makes the next segment, durable with its directory entries; leaves nothing behind if that fails. Besides {@link
      * IOException}, whatever Chronicle throws.
      */
     synchronized PreparedSegment make(long bytes) throws IOException {
         requireSpace(bytes);
+        boolean grows = bulkWrites && files.usableBytes(log) >= bytes + AMPLE_FREE_BYTES;
         long number = nextNumber++;
         Path directory = SegmentLayout.directory(log, number);
         SegmentFile file = null;
@@ -48,11 +58,11 @@ public final class SegmentMaker {
             files.createDirectory(directory);
             // Chronicle makes the file: it waits for another process if it finds one that is there but empty. It makes
             // its indexes with the first record
-            appender = files.appender(directory, bytes);
+            appender = grows ? files.growingAppender(directory) : files.appender(directory, bytes);
             long identity = encoder.appendIdentity(appender, number, bytes);
             appender.flush();
             files.protect(directory);
-            if (preallocate) {
+            if (preallocate && !grows) {
                 files.allocate(SegmentLayout.file(directory), appender.end(), bytes);
             }
             file = files.open(SegmentLayout.file(directory));

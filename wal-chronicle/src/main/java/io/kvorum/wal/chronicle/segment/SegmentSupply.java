@@ -33,6 +33,9 @@ public final class SegmentSupply implements AutoCloseable {
     /** After a start the disk belongs to the first requests for a while. */
     private static final Duration SPARE_DELAY = Duration.ofMillis(500);
 
+    private static final long BULK_RECORD_BYTES = 1L << 10;
+    private static final long BULK_SYNC_BYTES = 16L << 10;
+
     private final SegmentMaker maker;
     private final SegmentSizes sizes;
     private final SegmentFiles files;
@@ -74,6 +77,14 @@ public final class SegmentSupply implements AutoCloseable {
                 .counter(
                         "kvorum_wal_segment_failures_total",
                         "Number of failed attempts to prepare a write-ahead log segment.");
+    }
+
+    /**
+     * Adapts the next segments to how the last one was filled. Preallocation writes every byte twice in order to make syncs faster, which
+     * does not pay when large records arrive in large batches. Any thread.
+     */
+    public void noteFilled(long bytes, long records, long syncs) {
+        maker.expectBulkWrites(bytes >= records * BULK_RECORD_BYTES && bytes >= syncs * BULK_SYNC_BYTES);
     }
 
     /** Asks for a spare now. Any thread. */

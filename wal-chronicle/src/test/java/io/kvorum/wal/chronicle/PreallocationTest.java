@@ -1,0 +1,57 @@
+package io.kvorum.wal.chronicle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.spi.Bytes;
+import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
+import io.kvorum.wal.chronicle.file.Writing;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which segments are filled with zeros before use. */
+final class PreallocationTest {
+    private static final int SEGMENTS = 8;
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest(name = "{0} bytes per record, {1} per sync, {2} GiB free")
+    @CsvSource({"12000, 10, 3, false", "12000, 10, 1, true", "12000, 1, 3, true", "300, 400, 3, true"})
+    void onlyBulkWritesOnARoomyDiskSkipPreallocation(int recordBytes, int perSync, long free, boolean preallocated) {
+        AtomicInteger allocations = new AtomicInteger();
+        FaultyFiles files = new FaultyFiles(new OperatingSystemFiles(false, Writing.MAPPED)) {
+            @Override
+            public void allocate(Path file, long used, long bytes) throws IOException {
+                allocations.incrementAndGet();
+                super.allocate(file, used, bytes);
+            }
+
+            @Override
+            public long usableBytes(Path log) {
+                return free << 30;
+            }
+        };
+        int records = (int) (SEGMENTS * TestLog.SEGMENT_BYTES / recordBytes);
+        try (TestLog log = TestLog.open(directory.resolve("wal"), files)) {
+            for (int i = 1; i <= records; i++) {
+                log.log().append((byte) 1, Bytes.wrap(new byte[recordBytes]));
+                if (i % perSync == 0) {
+                    log.sync();
+                }
+            }
+            log.sync();
+        }
+        if (preallocated) {
+            assertThat(allocations).hasValueGreaterThanOrEqualTo(SEGMENTS);
+        } else {
+            assertThat(allocations).as("the first segment and its spare").hasValueBetween(1, 2);
+        }
+        try (TestLog log = TestLog.open(directory.resolve("wal"))) {
+            assertThat(log.replayed()).hasSize(records);
+        }
+    }
+}

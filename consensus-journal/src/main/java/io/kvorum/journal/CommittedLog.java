@@ -127,6 +127,15 @@ final class CommittedLog {
 
     /** @param known the members as this one was told when it joined */
     void updatePeers(Optional<Membership> known) {
-        context.peers().setPeers(membership.toReach(context.memberId(), known.orElse(Membership.EMPTY)));
+        boolean replica = ReplicaIds.isReplica(context.memberId());
+        setPeers(replica ? membership : membership.toReach(context.memberId(), known.orElse(Membership.EMPTY)));
+    }
+
+    /** A replica connects only while it is listed: it needs no peer to catch up, and earlier members are mostly gone. Any thread. */
+    void setPeers(Membership members) {
+        MemberId self = context.memberId();
+        if (!ReplicaIds.isReplica(self) || members.find(self).isPresent()) {
+            context.peers().setPeers(members);
+        }
     }
 }

@@ -21,6 +21,7 @@ final class FollowerRole {
 
     private final MemberId self;
     private final Incarnation incarnation;
+    private final OwnRegistration registration;
     private final Clock clock;
     private final RandomGenerator random;
     private final Bootstrap bootstrap;
@@ -43,6 +44,7 @@ final class FollowerRole {
             ConsensusContext context,
             JournalSettings settings,
             Incarnation incarnation,
+            OwnRegistration registration,
             Leadership leadership,
             LeaderRole leaderRole,
             CommittedLog log,
@@ -52,6 +54,7 @@ final class FollowerRole {
             Peers peers) {
         this.self = context.memberId();
         this.incarnation = incarnation;
+        this.registration = registration;
         this.clock = context.runtime().clock();
         this.random = context.runtime().secureRandom();
         this.bootstrap = context.bootstrap();
@@ -121,7 +124,9 @@ final class FollowerRole {
     private Optional<JournalRequest<?>> follow(Head head, long sent) {
         nextPoll = sent + pollNanos;
         leadership.follow(head, sent);
-        if (!leadership.isFree(head, sent) && leadership.probe().isPingDue(head, sent)) {
+        if (!registration.isJoining()
+                && !leadership.isFree(head, sent)
+                && leadership.probe().isPingDue(head, sent)) {
             peers.ping(new MemberId(head.leader()));
         }
         if (leadership.unreachableLeader().isPresent()) {
@@ -188,6 +193,7 @@ final class FollowerRole {
     private Optional<JournalRequest<?>> onCaughtUp(Head head, long sent) {
         Optional<MemberId> leader = leadership.state().leader();
         log.failProposalsOfEarlierEpochs(leader);
+        registration.onCaughtUp();
         leader.ifPresent(one -> peers.reportProgress(one, log.last()));
         return mayLead(head, sent) ? Optional.of(campaign(head, sent)) : Optional.empty();
     }
@@ -198,7 +204,8 @@ final class FollowerRole {
     }
 
     private boolean mayLead(Head head, long now) {
-        return mustLead() || members().voters().contains(self) && leadership.isFree(head, now);
+        boolean eligible = members().voters().contains(self) || registration.mayJoinAsLeader(head);
+        return mustLead() || eligible && leadership.isFree(head, now);
     }
 
     private Membership members() {
@@ -238,6 +245,9 @@ final class FollowerRole {
     private Optional<Membership> opening() {
         if (mustLead()) {
             return Optional.of(PendingBatch.alone(log.membership(), self));
+        }
+        if (registration.isJoining()) {
+            return Optional.of(PendingBatch.with(log.membership(), registration.member()));
         }
         return log.membership().members().isEmpty() && bootstrap instanceof Bootstrap.New founding
                 ? Optional.of(founding.membership())

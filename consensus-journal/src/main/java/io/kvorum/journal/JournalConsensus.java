@@ -119,7 +119,7 @@ final class JournalConsensus implements Consensus {
         SnapshotConnection connection = new SnapshotConnection(runtime, opener, caller);
         SnapshotWriter writer = new SnapshotWriter(machine, settings, delivery, connection);
         SnapshotInstaller installer =
-                new SnapshotInstaller(machine, delivery, connection, history, context.peers()::setPeers, signal::raise);
+                new SnapshotInstaller(machine, delivery, connection, history, log::setPeers, signal::raise);
         Leadership leadership = new Leadership(settings, context, log, delivery, proposals);
         Peers peers = new Peers(
                 context.memberId(),
@@ -132,6 +132,8 @@ final class JournalConsensus implements Consensus {
                 signal::raise,
                 message -> components.ifPresent(started -> started.loop().onAppended(message)),
                 leadership.probe());
+        OwnRegistration registration = new OwnRegistration(context, settings, incarnation, log);
+        ReplicaList replicas = new ReplicaList(context.memberId(), runtime.clock(), settings, log);
         LeaderRole leaderRole = new LeaderRole(
                 context.memberId(),
                 runtime.clock(),
@@ -142,9 +144,20 @@ final class JournalConsensus implements Consensus {
                 writer,
                 proposals,
                 reads,
-                peers);
+                peers,
+                replicas);
         FollowerRole followerRole = new FollowerRole(
-                context, settings, incarnation, leadership, leaderRole, log, delivery, installer, reads, peers);
+                context,
+                settings,
+                incarnation,
+                registration,
+                leadership,
+                leaderRole,
+                log,
+                delivery,
+                installer,
+                reads,
+                peers);
         JournalLoop loop = new JournalLoop(
                 settings,
                 runtime,
@@ -153,6 +166,7 @@ final class JournalConsensus implements Consensus {
                 journal,
                 caller,
                 incarnation,
+                registration,
                 leadership,
                 leaderRole,
                 followerRole,

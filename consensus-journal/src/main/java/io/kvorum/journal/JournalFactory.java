@@ -1,14 +1,20 @@
 package io.kvorum.journal;
 
+import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.JournalOpener;
+import io.kvorum.journal.store.JournalUnavailableException;
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.consensus.ExternalIdentity;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -54,6 +60,17 @@ public final class JournalFactory implements ConsensusFactory {
     @Override
     public boolean allowsSecondLife() {
         return true;
+    }
+
+    @Override
+    public Optional<ExternalIdentity> identify(Config config, List<String> peerUrls, boolean mayFound) {
+        try (Journal journal = openers.apply(config).open()) {
+            return journal.supportsReplicas()
+                    ? Optional.of(new IdentityLookup(journal, new SecureRandom()).identify(peerUrls, mayFound))
+                    : Optional.empty();
+        } catch (JournalUnavailableException | IllegalArgumentException failure) {
+            throw new ComponentException("cannot read the members from the journal: " + failure.getMessage(), failure);
+        }
     }
 
     @Override

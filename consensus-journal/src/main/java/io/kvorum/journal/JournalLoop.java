@@ -25,6 +25,7 @@ final class JournalLoop {
     private final Journal journal;
     private final JournalCaller caller;
     private final Incarnation incarnation;
+    private final OwnRegistration registration;
     private final Leadership leadership;
     private final LeaderRole leaderRole;
     private final FollowerRole followerRole;
@@ -48,6 +49,7 @@ final class JournalLoop {
             Journal journal,
             JournalCaller caller,
             Incarnation incarnation,
+            OwnRegistration registration,
             Leadership leadership,
             LeaderRole leaderRole,
             FollowerRole followerRole,
@@ -62,6 +64,7 @@ final class JournalLoop {
         this.journal = journal;
         this.caller = caller;
         this.incarnation = incarnation;
+        this.registration = registration;
         this.leadership = leadership;
         this.leaderRole = leaderRole;
         this.followerRole = followerRole;
@@ -96,8 +99,10 @@ final class JournalLoop {
     synchronized void work() {
         if (!stopped && !waiting) {
             snapshots.takeInstalled().ifPresent(log::continueAfter);
-            Optional<JournalRequest<?>> first = leadership.state().leads() ? leaderRole.turn() : followerRole.turn();
-            first.ifPresent(this::send);
+            boolean leads = leadership.state().leads();
+            // After a failure, the role's requests come first: they serve clients, and decide who leads
+            Optional<JournalRequest<?>> renewal = trouble.isEmpty() ? registration.turn(leads) : Optional.empty();
+            renewal.or(leads ? leaderRole::turn : followerRole::turn).ifPresent(this::send);
         }
     }
 
@@ -132,7 +137,7 @@ final class JournalLoop {
         Optional<JournalRequest<?>> next;
         try {
             next = request.next().apply(response.get());
-        } catch (LostEntriesException | UncheckedIOException failure) {
+        } catch (LostEntriesException | ComponentException | UncheckedIOException failure) {
             halt(failure);
             return;
         } catch (IllegalArgumentException corrupt) {
@@ -176,18 +181,21 @@ final class JournalLoop {
         signal.raise();
     }
 
-    /** Resigns the leadership, and fails all pending proposals and reads. Any thread but the journal's. */
+    /** Resigns the leadership, leaves the list of replicas, and fails all pending proposals and reads. Any thread but the journal's. */
     synchronized void stop() {
         if (stopped) {
             return;
         }
         stopped = true;
-        if (!halted && leadership.state().leads() && !leaderRole.isAppending()) {
-            try {
+        try {
+            if (!halted && leadership.state().leads() && !leaderRole.isAppending()) {
                 journal.handOver(leadership.state().epoch(), 0);
-            } catch (JournalUnavailableException | ComponentException unavailable) {
-                // Peers will notice that this member is gone
             }
+            if (trouble.isEmpty()) {
+                registration.leave(journal);
+            }
+        } catch (JournalUnavailableException | ComponentException unavailable) {
+            // Peers will notice that this member is gone
         }
         journal.close();
         leadership.dropQueue(Optional.empty());

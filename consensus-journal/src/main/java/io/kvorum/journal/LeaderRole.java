@@ -23,6 +23,7 @@ final class LeaderRole {
     private final Proposals proposals;
     private final PendingReads reads;
     private final Peers peers;
+    private final ReplicaList replicas;
     private Optional<PendingBatch> pending = Optional.empty();
     private boolean founding;
     private boolean founded;
@@ -40,7 +41,8 @@ final class LeaderRole {
             SnapshotWriter snapshots,
             Proposals proposals,
             PendingReads reads,
-            Peers peers) {
+            Peers peers,
+            ReplicaList replicas) {
         this.self = self;
         this.clock = clock;
         this.beatNanos = settings.beatInterval().toNanos();
@@ -51,6 +53,7 @@ final class LeaderRole {
         this.proposals = proposals;
         this.reads = reads;
         this.peers = peers;
+        this.replicas = replicas;
     }
 
     /**
@@ -62,6 +65,7 @@ final class LeaderRole {
         LOG.info("elected leader of epoch {}, starting at entry {}", raised.epoch(), raised.last() + 1);
         token = raised.token();
         peers.beginEpoch();
+        replicas.beginEpoch();
         pending = Optional.of(PendingBatch.first(raised, self, members));
         founding = members.isPresent();
         leadership.lead(raised, sent);
@@ -95,7 +99,8 @@ final class LeaderRole {
             if (successor.isPresent()) {
                 return Optional.of(handOver(epoch, successor.get()));
             }
-            if (delivery.hasRoom()) {
+            pending = replicas.takeChange().map(members -> PendingBatch.change(self, members, log, epoch, token));
+            if (pending.isEmpty() && delivery.hasRoom()) {
                 // Only the leader proposes membership changes, so each refusal is for this member
                 pending = PendingBatch.next(
                         proposals,
@@ -113,11 +118,11 @@ final class LeaderRole {
         reads.begin();
         Optional<PendingBatch> given = pending.filter(batch -> !lastRequestFailed || !due && !reads.areWaiting());
         lastRequestFailed = false;
-        return Optional.of(new JournalRequest<>(
+        return Optional.of(replicas.withPoll(new JournalRequest<>(
                 journal -> given.isPresent()
                         ? journal.append(given.get().batch())
                         : due ? journal.beat(epoch) : journal.head(),
-                head -> onHead(head, epoch, now, given, due)));
+                head -> onHead(head, epoch, now, given, due))));
     }
 
     private Optional<JournalRequest<?>> onHead(
@@ -146,7 +151,11 @@ final class LeaderRole {
         end();
         founded |= founding;
         founding = false;
+        Membership before = log.membership();
         log.commit(done.batch(), done.entries());
+        if (!before.equals(log.membership())) {
+            peers.retain(log.membership());
+        }
         if (done.opensEpoch()) {
             log.failProposalsOfEarlierEpochs(Optional.of(self));
             delivery.leading(done.batch().epoch());

@@ -95,6 +95,12 @@ final class Peers implements PeerReceiver {
         progress.clear();
     }
 
+    /** Releases the state of members that have left, so that a long epoch does not accumulate it. */
+    void retain(Membership membership) {
+        seen.retain(membership);
+        progress.keySet().removeIf(id -> membership.find(id).isEmpty());
+    }
+
     /** The progress that followers have reported in this epoch, ordered by id. */
     List<ConsensusStatus.Peer> progress(Membership membership) {
         return membership.members().stream()

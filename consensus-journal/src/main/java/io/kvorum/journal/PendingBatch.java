@@ -28,13 +28,19 @@ record PendingBatch(Batch batch, List<JournalEntry> entries, boolean opensEpoch)
      * @param members those that the epoch begins with, if they are new
      */
     static PendingBatch first(Head head, MemberId self, Optional<Membership> members) {
-        JournalEntry entry = members.map(founders -> new JournalEntry(
-                        JournalEntry.Kind.MEMBERSHIP,
-                        self.value(),
-                        -1,
-                        new MembershipEntry(founders, Bytes.EMPTY).encode()))
+        JournalEntry entry = members.map(founders -> ownChange(self, founders))
                 .orElseGet(() -> new JournalEntry(JournalEntry.Kind.BLANK, self.value(), -1, Bytes.EMPTY));
         return of(head.epoch(), head.token(), head.last() + 1, List.of(entry), true);
+    }
+
+    /** A change of the membership that the leader has decided itself. */
+    static PendingBatch change(MemberId self, Membership members, CommittedLog log, long epoch, long token) {
+        return of(epoch, token, log.last() + 1, List.of(ownChange(self, members)), false);
+    }
+
+    private static JournalEntry ownChange(MemberId self, Membership members) {
+        return new JournalEntry(
+                JournalEntry.Kind.MEMBERSHIP, self.value(), -1, new MembershipEntry(members, Bytes.EMPTY).encode());
     }
 
     /**
@@ -135,7 +141,7 @@ record PendingBatch(Batch batch, List<JournalEntry> entries, boolean opensEpoch)
                 .map(moved -> with(members, new Member(moved.id(), update.peerUrls(), moved.learner())));
     }
 
-    private static Membership with(Membership members, Member member) {
+    static Membership with(Membership members, Member member) {
         List<Member> all = new ArrayList<>(without(members, member.id()));
         all.add(member);
         return new Membership(all, members.removed());

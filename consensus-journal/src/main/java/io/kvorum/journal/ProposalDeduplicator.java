@@ -1,6 +1,7 @@
 package io.kvorum.journal;
 
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Membership;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -14,21 +15,40 @@ final class ProposalDeduplicator {
     /** One process of a member. */
     private record Sender(MemberId member, long process) {}
 
-    private final Map<Sender, NavigableSet<Long>> seen = new LinkedHashMap<>();
+    /** The numbers of one sender. All up to {@code floor} count as seen. */
+    private static final class Window {
+        final NavigableSet<Long> numbers = new TreeSet<>();
+        long floor = Long.MIN_VALUE;
+
+        void shrinkTo(int size) {
+            while (numbers.size() > size) {
+                floor = numbers.first();
+                numbers.remove(floor);
+            }
+        }
+    }
+
+    /** In access order, so that senders that are gone are evicted first. */
+    private final Map<Sender, Window> seen = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Whether this number comes for the first time. One that is older than all that are remembered counts as seen. */
     synchronized boolean isNew(MemberId from, long number) {
-        NavigableSet<Long> numbers = seen.computeIfAbsent(new Sender(from, number >>> 32), absent -> new TreeSet<>());
-        if (numbers.size() >= KEPT_MAX) {
-            if (number < numbers.first()) {
-                return false;
-            }
-            numbers.pollFirst();
-        }
+        Window window = seen.computeIfAbsent(new Sender(from, number >>> 32), absent -> new Window());
         if (seen.size() > SENDERS_MAX) {
             seen.remove(seen.keySet().iterator().next());
         }
-        return numbers.add(number);
+        boolean isNew = number > window.floor && window.numbers.add(number);
+        window.shrinkTo(KEPT_MAX);
+        return isNew;
+    }
+
+    /** Keeps only the highest number of a sender that is no member any more; it may still return. */
+    synchronized void retain(Membership membership) {
+        seen.forEach((sender, window) -> {
+            if (membership.find(sender.member()).isEmpty()) {
+                window.shrinkTo(0);
+            }
+        });
     }
 
     /** A new epoch begins, and messages of older ones are refused by their epoch. */

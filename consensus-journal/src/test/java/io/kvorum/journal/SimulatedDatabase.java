@@ -4,6 +4,7 @@ import io.kvorum.journal.store.Batch;
 import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.JournalUnavailableException;
+import io.kvorum.journal.store.Registration;
 import io.kvorum.journal.store.StoredSnapshot;
 import io.kvorum.simulation.node.SharedSystemFailure;
 import io.kvorum.spi.Bytes;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** An in-memory journal with a standby. It outlives all members, which reach it through {@link SimulatedConnections}. */
@@ -25,7 +27,7 @@ final class SimulatedDatabase implements Journal {
     private static final class Tables {
         final NavigableMap<Long, Batch> entries = new TreeMap<>();
         final Map<Piece, Bytes> pieces = new HashMap<>();
-        final Map<Long, Long> incarnations = new HashMap<>();
+        final Map<Long, Registration> members = new TreeMap<>();
         Optional<StoredSnapshot> snapshot = Optional.empty();
         Optional<Long> cluster = Optional.empty();
         long epoch;
@@ -39,7 +41,7 @@ final class SimulatedDatabase implements Journal {
             Tables copy = new Tables();
             copy.entries.putAll(entries);
             copy.pieces.putAll(pieces);
-            copy.incarnations.putAll(incarnations);
+            copy.members.putAll(members);
             copy.snapshot = snapshot;
             copy.cluster = cluster;
             copy.epoch = epoch;
@@ -85,7 +87,7 @@ final class SimulatedDatabase implements Journal {
 
     /** As a failover can: then two processes of one member both keep running. */
     void loseRegistrations() {
-        tables.incarnations.clear();
+        tables.members.clear();
     }
 
     /** Bytes of the entries that can be read. */
@@ -152,14 +154,43 @@ final class SimulatedDatabase implements Journal {
 
     @Override
     public long register(long member) {
-        tables.incarnations.put(member, ++registrations);
+        tables.members.put(member, new Registration(member, ++registrations, 0, List.of()));
         commit();
         return registrations;
     }
 
     @Override
     public long incarnation(long member) {
-        return tables.incarnations.getOrDefault(member, 0L);
+        return Optional.ofNullable(tables.members.get(member))
+                .map(Registration::incarnation)
+                .orElse(0L);
+    }
+
+    @Override
+    public OptionalLong cluster() {
+        return tables.cluster.map(OptionalLong::of).orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public void renew(long member, long incarnation, List<String> peerUrls) {
+        Registration before = tables.members.getOrDefault(member, new Registration(member, 0, -1, List.of()));
+        if (before.incarnation() <= incarnation) {
+            tables.members.put(member, new Registration(member, incarnation, before.heartbeat() + 1, peerUrls));
+        }
+        commit();
+    }
+
+    @Override
+    public List<Registration> registrations() {
+        return List.copyOf(tables.members.values());
+    }
+
+    @Override
+    public void unregister(long member, long incarnation) {
+        if (incarnation(member) == incarnation) {
+            tables.members.remove(member);
+        }
+        commit();
     }
 
     @Override

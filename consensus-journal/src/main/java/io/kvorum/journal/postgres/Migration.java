@@ -37,16 +37,22 @@ final class Migration {
      */
     static void run(Session session, Schema schema) throws SQLException {
         List<String> missing = new ArrayList<>();
-        for (Map.Entry<String, String> table : schema.addColumns().entrySet()) {
-            if (exists(session, table.getKey()) && !hasToken(session, table.getKey())) {
-                LOG.info("upgrading table {} to schema version {}", table.getKey(), Schema.VERSION);
-                missing.add(table.getValue());
+        for (Schema.Upgrade upgrade : schema.upgrades()) {
+            if (exists(session, upgrade.table()) && !hasColumn(session, upgrade.table(), upgrade.column())) {
+                LOG.info("upgrading table {} to schema version {}", upgrade.table(), Schema.VERSION);
+                missing.add(upgrade.statement());
             }
         }
         for (Map.Entry<String, String> table : schema.create().entrySet()) {
             if (!exists(session, table.getKey())) {
                 missing.add(table.getValue());
             }
+        }
+        String outdated = " WHERE schema_version < " + Schema.VERSION;
+        if (hasColumn(session, schema.journal(), "schema_version")
+                && session.query("SELECT 1 FROM " + schema.journal() + outdated, row -> true)
+                        .isPresent()) {
+            missing.add("UPDATE " + schema.journal() + " SET schema_version = " + Schema.VERSION + outdated);
         }
         if (missing.isEmpty()) {
             return;
@@ -75,11 +81,12 @@ final class Migration {
         return LOST_RACE.contains(Connector.stateOf(failure));
     }
 
-    private static boolean hasToken(Session session, String table) throws SQLException {
+    private static boolean hasColumn(Session session, String table, String column) throws SQLException {
         return session.query(
-                        "SELECT 1 FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = 'token'",
+                        "SELECT 1 FROM pg_attribute WHERE attrelid = to_regclass(?) AND attname = CAST(? AS name)",
                         row -> true,
-                        table)
+                        table,
+                        column)
                 .isPresent();
     }
 }

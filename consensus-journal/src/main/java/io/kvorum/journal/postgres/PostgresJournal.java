@@ -4,6 +4,7 @@ import io.kvorum.journal.store.Batch;
 import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.JournalUnavailableException;
+import io.kvorum.journal.store.Registration;
 import io.kvorum.journal.store.StoredSnapshot;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,11 +100,20 @@ final class PostgresJournal implements Journal {
     /** The columns that every schema version has. */
     private record Identity(int format, long cluster) {}
 
-    @Override
-    public Optional<Head> find(long cluster) {
-        Optional<Identity> identity = call(session -> Migration.exists(session, schema.journal())
+    private Optional<Identity> identity() {
+        return call(session -> Migration.exists(session, schema.journal())
                 ? session.query(sql.identity(), row -> new Identity(row.getInt(1), row.getLong(2)))
                 : Optional.empty());
+    }
+
+    @Override
+    public OptionalLong cluster() {
+        return identity().map(found -> OptionalLong.of(found.cluster())).orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public Optional<Head> find(long cluster) {
+        Optional<Identity> identity = identity();
         if (identity.isEmpty()) {
             return Optional.empty();
         }
@@ -119,7 +130,7 @@ final class PostgresJournal implements Journal {
         if (found.cluster() != cluster) {
             throw new ComponentException("table " + schema.journal() + " belongs to cluster "
                     + Long.toHexString(found.cluster()) + ", but this member belongs to " + Long.toHexString(cluster)
-                    + ". Start it with the --initial-cluster and --initial-cluster-token of the other members, or choose other"
+                    + ". To join that cluster, start with an empty data directory and without --initial-cluster. Otherwise choose other"
                     + " tables with --consensus-journal-table-prefix");
         }
     }
@@ -176,6 +187,43 @@ final class PostgresJournal implements Journal {
     public long incarnation(long member) {
         return call(session ->
                 session.query(sql.incarnation(), row -> row.getLong(1), member).orElse(0L));
+    }
+
+    @Override
+    public boolean supportsReplicas() {
+        return true;
+    }
+
+    @Override
+    public void renew(long member, long incarnation, List<String> peerUrls) {
+        update(sql.renew(), member, incarnation, String.join(",", peerUrls));
+    }
+
+    @Override
+    public List<Registration> registrations() {
+        return call(session -> session.query(sql.registrations(), PostgresJournal::toRegistrations)
+                .orElseThrow());
+    }
+
+    private static List<Registration> toRegistrations(ResultSet rows) throws SQLException {
+        Session.requirePrimary(rows);
+        List<Registration> registrations = new ArrayList<>();
+        do {
+            String urls = rows.getString(5);
+            if (rows.getLong(2) != 0) {
+                registrations.add(new Registration(
+                        rows.getLong(2),
+                        rows.getLong(3),
+                        rows.getLong(4),
+                        urls == null ? List.of() : List.of(urls.split(","))));
+            }
+        } while (rows.next());
+        return registrations;
+    }
+
+    @Override
+    public void unregister(long member, long incarnation) {
+        update(sql.unregister(), member, incarnation);
     }
 
     @Override

@@ -8,11 +8,12 @@ import java.util.Map;
  * The names and definitions of the tables.
  *
  * <p>Schema version 1 has three tables. Version 2 adds the columns {@code schema_version} and {@code token}, and the table of members.
- * The statements of version 1 still work on version 2 and leave the tokens of their batches 0, so both releases can run in one cluster.
+ * Version 3 adds the columns {@code peer_urls} and {@code heartbeat} to that table. The statements of each version still work on later
+ * ones (those of version 1 leave the tokens of their batches 0), so all releases can run in one cluster.
  */
 record Schema(String journal, String entries, String snapshots, String members) {
     /** The value of column {@code schema_version}; a table without that column has version 1. */
-    static final int VERSION = 2;
+    static final int VERSION = 3;
     /** The value of column {@code format}: the oldest schema version whose statements may still run on the tables. */
     static final int OLDEST_COMPATIBLE = 1;
 
@@ -31,7 +32,9 @@ record Schema(String journal, String entries, String snapshots, String members) 
                 snapshots,
                 "epoch bigint, snapshot_index bigint, piece integer, content bytea NOT NULL,"
                         + " PRIMARY KEY (epoch, snapshot_index, piece)");
-        columns.put(members, "member bigint PRIMARY KEY, incarnation bigint NOT NULL");
+        columns.put(
+                members,
+                "member bigint PRIMARY KEY, incarnation bigint NOT NULL, peer_urls text, heartbeat bigint NOT NULL DEFAULT 0");
         columns.put(
                 journal,
                 "id integer PRIMARY KEY, format integer NOT NULL, cluster bigint NOT NULL, epoch bigint NOT NULL,"
@@ -43,16 +46,24 @@ record Schema(String journal, String entries, String snapshots, String members) 
         return columns;
     }
 
-    /** The statements that add the columns of version 2 to a table of version 1, by table name. They do not rewrite rows. */
-    Map<String, String> addColumns() {
-        String token = " ADD COLUMN IF NOT EXISTS token bigint NOT NULL DEFAULT 0";
-        Map<String, String> statements = new LinkedHashMap<>();
-        statements.put(
-                journal,
-                "ALTER TABLE " + journal + token + ", ADD COLUMN IF NOT EXISTS schema_version integer NOT NULL DEFAULT "
-                        + VERSION);
-        statements.put(entries, "ALTER TABLE " + entries + token);
-        return statements;
+    /** A statement that an existing table needs if it lacks the column. It does not rewrite rows. */
+    record Upgrade(String table, String column, String statement) {}
+
+    List<Upgrade> upgrades() {
+        String add = " ADD COLUMN IF NOT EXISTS ";
+        String token = add + "token bigint NOT NULL DEFAULT 0";
+        return List.of(
+                new Upgrade(
+                        journal,
+                        "token",
+                        "ALTER TABLE " + journal + token + "," + add + "schema_version integer NOT NULL DEFAULT "
+                                + VERSION),
+                new Upgrade(entries, "token", "ALTER TABLE " + entries + token),
+                new Upgrade(
+                        members,
+                        "heartbeat",
+                        "ALTER TABLE " + members + add + "peer_urls text," + add
+                                + "heartbeat bigint NOT NULL DEFAULT 0"));
     }
 
     List<String> tables() {

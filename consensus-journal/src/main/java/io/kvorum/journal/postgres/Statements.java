@@ -50,12 +50,28 @@ final class Statements {
     /** The clock keeps incarnations increasing when a failover has lost a registration. */
     String register() {
         return "INSERT INTO " + members + " AS m VALUES (?, CAST(extract(epoch FROM now()) * 1000 AS bigint))"
-                + " ON CONFLICT (member) DO UPDATE SET incarnation = GREATEST(m.incarnation + 1, excluded.incarnation)"
-                + " RETURNING incarnation";
+                + " ON CONFLICT (member) DO UPDATE SET incarnation = GREATEST(m.incarnation + 1, excluded.incarnation),"
+                + " peer_urls = NULL RETURNING incarnation";
     }
 
     String incarnation() {
         return "SELECT incarnation FROM " + members + " WHERE member = ?";
+    }
+
+    String renew() {
+        return "INSERT INTO " + members + " AS m VALUES (?, ?, ?) ON CONFLICT (member) DO UPDATE"
+                + " SET incarnation = excluded.incarnation, peer_urls = excluded.peer_urls, heartbeat = m.heartbeat + 1"
+                + " WHERE m.incarnation <= excluded.incarnation";
+    }
+
+    /** Returns one row with nulls if there is none. */
+    String registrations() {
+        return "SELECT " + IS_PRIMARY + ", member, incarnation, heartbeat, peer_urls FROM (SELECT 1) one LEFT JOIN "
+                + members + " ON true";
+    }
+
+    String unregister() {
+        return "DELETE FROM " + members + " WHERE member = ? AND incarnation = ?";
     }
 
     /** Always writes a row. Standbys receive commits in order, so this commit confirms all that the statement has seen. */

@@ -3,6 +3,7 @@ package io.kvorum.journal.store;
 import io.kvorum.spi.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A log that is stored outside of all members, and the record of which member leads.
@@ -15,7 +16,8 @@ import java.util.Optional;
  * effect before it is durable. It is retried until it succeeds or the epoch has been raised.
  *
  * <p>The default methods let an implementation without fencing tokens run. It is then not protected against two processes with the same
- * member id, and lost entries are detected only by index and epoch. New implementations override all of them.
+ * member id, and lost entries are detected only by index and epoch. Nor can its members be replicas.
+ * New implementations override all of them.
  */
 public interface Journal extends AutoCloseable {
     /**
@@ -48,6 +50,30 @@ public interface Journal extends AutoCloseable {
     default long incarnation(long member) {
         return 0;
     }
+
+    /** Whether members may be replicas, which needs {@link #cluster}, {@link #renew}, {@link #registrations} and {@link #unregister}. */
+    default boolean supportsReplicas() {
+        return false;
+    }
+
+    /** The ID of the cluster that the journal belongs to; empty if the journal does not exist. */
+    default OptionalLong cluster() {
+        return OptionalLong.empty();
+    }
+
+    /**
+     * Sets the peer URLs of a registration, which {@link #register} clears, and changes its heartbeat. Creates the registration if it is
+     * missing. Does nothing if it has a higher incarnation.
+     */
+    default void renew(long member, long incarnation, List<String> peerUrls) {}
+
+    /** The registration of each member that has one. */
+    default List<Registration> registrations() {
+        return List.of();
+    }
+
+    /** Deletes a registration, unless it has another incarnation. */
+    default void unregister(long member, long incarnation) {}
 
     /**
      * Returns a head whose entries are all durable. {@link #head} and {@link #read} may show a last batch that a failover would lose,

@@ -14,7 +14,12 @@ final class EarlierTables {
     private EarlierTables() {}
 
     static void load(RealPostgres postgres, String prefix) throws IOException {
-        try (InputStream sql = resource("tables.sql")) {
+        load(postgres, prefix, "/95869e94/tables.sql");
+    }
+
+    /** Loads any sample, such as that of a later schema version. */
+    static void load(RealPostgres postgres, String prefix, String sample) throws IOException {
+        try (InputStream sql = Objects.requireNonNull(EarlierTables.class.getResourceAsStream(sample), sample)) {
             postgres.execute(new String(sql.readAllBytes(), StandardCharsets.UTF_8).replace("kvorum_", prefix + "_"));
         }
     }

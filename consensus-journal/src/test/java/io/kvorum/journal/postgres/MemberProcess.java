@@ -7,6 +7,11 @@ import io.kvorum.client.error.EtcdException;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import io.kvorum.testing.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +24,8 @@ final class MemberProcess implements AutoCloseable {
     private final String name;
     private final Path data;
     private final String endpoint = newUrl();
-    private final String peerUrl = newUrl();
+    private String peerUrl = newUrl();
+    private long lastId;
     private final List<String> flags = new ArrayList<>();
     private Optional<ChildProcess> process = Optional.empty();
 
@@ -54,6 +60,12 @@ final class MemberProcess implements AutoCloseable {
         return with("--initial-advertise-peer-urls=" + peerUrl, "--initial-cluster=" + String.join(",", entries));
     }
 
+    /** Takes over the peer URL of a process that is gone, as a pod that gets a used IP address does. */
+    MemberProcess atPeerUrlOf(MemberProcess earlier) {
+        peerUrl = earlier.peerUrl;
+        return with("--listen-peer-urls=" + peerUrl, "--initial-advertise-peer-urls=" + peerUrl);
+    }
+
     /** Starts the process without waiting for it. */
     MemberProcess launch(String... once) {
         List<String> command = new ArrayList<>(ChildProcess.server());
@@ -76,7 +88,13 @@ final class MemberProcess implements AutoCloseable {
                     }
                     return status().filter(status -> status.getLeader() != 0).isPresent();
                 });
+        lastId = status().orElseThrow().getHeader().getMemberId();
         return this;
+    }
+
+    /** The member ID with which it served last. */
+    long lastId() {
+        return lastId;
     }
 
     Optional<StatusResponse> status() {
@@ -87,6 +105,14 @@ final class MemberProcess implements AutoCloseable {
             return Optional.of(client.maintenance().status(StatusRequest.getDefaultInstance()));
         } catch (EtcdException unavailable) {
             return Optional.empty();
+        }
+    }
+
+    String metrics() {
+        try (InputStream page = URI.create(endpoint + "/metrics").toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 

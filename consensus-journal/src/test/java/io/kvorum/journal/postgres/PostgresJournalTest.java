@@ -9,16 +9,19 @@ import io.kvorum.journal.store.Batch;
 import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.JournalUnavailableException;
+import io.kvorum.journal.store.Registration;
 import io.kvorum.journal.store.StoredSnapshot;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.consensus.ExternalIdentity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -193,7 +196,7 @@ final class PostgresJournalTest {
         try (Journal journal = open()) {
             Head upgraded = journal.find(EarlierTables.CLUSTER).orElseThrow();
             assertThat(postgres.query("SELECT (format, schema_version) FROM " + prefix + "_journal"))
-                    .isEqualTo("(1,2)");
+                    .isEqualTo("(1,3)");
             assertThat(journal.read(1, 1 << 20)).hasSize(11);
             journal.lead(upgraded, 1, 11);
             journal.append(batch(3, 25, 11, 0));
@@ -209,6 +212,70 @@ final class PostgresJournalTest {
                     .as("deposed")
                     .isZero();
             assertThat(journal.read(25, 100)).containsExactly(batch(3, 25, 11, 0), batch(4, 26, 0, 11));
+        }
+    }
+
+    private ExternalIdentity identify(String peerUrl) {
+        return FACTORY.identify(config(Map.of("url", postgres.url(), "table-prefix", prefix)), List.of(peerUrl), true)
+                .orElseThrow();
+    }
+
+    @Test
+    void replicasThatStartAtTheSameTimeFoundOneCluster() {
+        List<CompletableFuture<ExternalIdentity>> started = IntStream.range(0, 20)
+                .mapToObj(i -> CompletableFuture.supplyAsync(
+                        () -> identify("http://host" + i + ":2380"), task -> new Thread(task).start()))
+                .toList();
+        List<ExternalIdentity> identities =
+                started.stream().map(CompletableFuture::join).toList();
+        assertThat(identities)
+                .map(ExternalIdentity::clusterId)
+                .containsOnly(identities.get(0).clusterId());
+        assertThat(identities).map(ExternalIdentity::memberId).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void onlyTheNewestProcessOfAMemberChangesItsRegistration() {
+        try (Journal journal = open()) {
+            journal.create(CLUSTER, 0);
+            assertThat(journal.registrations()).isEmpty();
+            List<String> urls = List.of("http://one:2380", "http://two:2380");
+            long older = journal.register(1);
+            journal.renew(1, older, urls);
+            assertThat(journal.registrations()).containsExactly(new Registration(1, older, 1, urls));
+
+            long newer = journal.register(1);
+            journal.renew(1, older, urls);
+            journal.unregister(1, older);
+            assertThat(journal.registrations()).containsExactly(new Registration(1, newer, 1, List.of()));
+
+            journal.unregister(1, newer);
+            assertThat(journal.registrations()).isEmpty();
+            journal.renew(1, newer, urls);
+            assertThat(journal.registrations()).containsExactly(new Registration(1, newer, 0, urls));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void storedClustersKeepTheirIdsAndTakeReplicas(int version) throws IOException {
+        EarlierTables.load(postgres, prefix, "/schemas/" + version + ".sql");
+        ExternalIdentity founder = identify("http://127.0.0.1:31971");
+        assertThat(founder.clusterId()).isEqualTo(0x957ff524ebf6466aL);
+        assertThat(founder.memberId()).hasToString("8b45305d59290462");
+        assertThat(postgres.query("SELECT (format, schema_version) FROM " + prefix + "_journal"))
+                .isEqualTo("(1,3)");
+
+        ExternalIdentity replica = identify("http://127.0.0.1:31973");
+        assertThat(replica.known().find(replica.memberId())).isEmpty();
+        // As a member of schema version 2 registers
+        postgres.execute("INSERT INTO " + prefix + "_members VALUES (7, 1)");
+        try (Journal journal = open()) {
+            journal.renew(8, 2, List.of("http://host:2380"));
+            assertThat(journal.registrations())
+                    .contains(
+                            new Registration(7, 1, 0, List.of()),
+                            new Registration(8, 2, 0, List.of("http://host:2380")));
         }
     }
 
@@ -229,10 +296,10 @@ final class PostgresJournalTest {
     void tablesOfALaterFormatAreRefused() {
         try (Journal journal = open()) {
             journal.create(CLUSTER, 0);
-            postgres.execute("UPDATE " + prefix + "_journal SET format = 3");
+            postgres.execute("UPDATE " + prefix + "_journal SET format = 4");
             assertThatThrownBy(() -> journal.find(CLUSTER))
                     .isInstanceOf(ComponentException.class)
-                    .hasMessageContaining("format 3");
+                    .hasMessageContaining("format 4");
         }
     }
 

@@ -17,6 +17,7 @@ import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.directory.SnapshotSpace;
 import io.kvorum.server.member.ConsensusParts;
 import io.kvorum.server.member.Contexts;
+import io.kvorum.server.member.DroppedMembers;
 import io.kvorum.server.member.EngineSettings;
 import io.kvorum.server.peers.PeerParts;
 import io.kvorum.server.plugin.Part;
@@ -116,7 +117,7 @@ final class MemberModule extends AbstractModule {
     @Provides
     @Singleton
     Engine engine(
-            NodeRuntime runtime,
+            ThreadedNodeRuntime runtime,
             ConsensusParts consensus,
             NodeIdentity identity,
             StorageBackend storage,
@@ -134,10 +135,12 @@ final class MemberModule extends AbstractModule {
                 peers,
                 List.of(),
                 checkpointing);
-        if (!consensus.usesPeers()) {
-            // The algorithm does not know the transport, so the engine tells that who the members are.
-            engine.onMembership(members -> peers.setPeers(consensus.toReach(members)));
-        }
+        DroppedMembers dropped = new DroppedMembers(identity.memberId(), id -> runtime.removeMetrics(id.toString()));
+        // An algorithm that does not know the transport leaves it to the engine to tell it the members.
+        engine.onMembership(
+                consensus.usesPeers()
+                        ? dropped
+                        : dropped.andThen(members -> peers.setPeers(consensus.toReach(members))));
         return engine;
     }
 

@@ -19,7 +19,6 @@ public final class ClusterMeters implements Component {
     private final ClusterState cluster;
     private final Metrics metrics;
     private final String self;
-    private final Set<MemberId> knownPeers = new HashSet<>();
     private final Set<AlarmMember> knownAlarms = new HashSet<>();
     private ClusterView seen;
     private Optional<String> shown = Optional.empty();
@@ -78,16 +77,14 @@ public final class ClusterMeters implements Component {
 
     /** The member itself is one of them, as in etcd. */
     private void showPeer(MemberId peer) {
-        if (knownPeers.add(peer)) {
-            metrics.gauge(
-                    "etcd_network_known_peers",
-                    "The current number of known peers.",
-                    () -> cluster.view().find(peer).isPresent() ? 1 : 0,
-                    "Local",
-                    self,
-                    "Remote",
-                    peer.toString());
-        }
+        metrics.gauge(
+                "etcd_network_known_peers",
+                "The current number of known peers.",
+                () -> cluster.view().find(peer).isPresent() ? 1 : 0,
+                "Local",
+                self,
+                "Remote",
+                peer.toString());
     }
 
     private void showAlarm(AlarmMember alarm) {

@@ -36,6 +36,15 @@ final class LabelSet implements Comparable<LabelSet> {
         return new LabelSet(pairs);
     }
 
+    boolean hasValue(String value) {
+        for (int i = 1; i < pairs.length; i += 2) {
+            if (pairs[i].equals(value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The braces with their content; nothing if there is none. */
     String inBraces() {
         return pairs.length == 0 ? "" : "{" + text() + "}";

@@ -48,6 +48,10 @@ final class MeterFamily {
         return (Histogram) meters.computeIfAbsent(labels, absent -> new BucketHistogram(bounds));
     }
 
+    void remove(String labelValue) {
+        meters.keySet().removeIf(labels -> labels.hasValue(labelValue));
+    }
+
     void write(StringBuilder page) {
         page.append("# HELP ").append(name).append(' ');
         page.append(help.replace("\\", "\\\\").replace("\n", "\\n")).append('\n');

@@ -46,6 +46,10 @@ final class NodeMetrics implements Metrics {
         return family(name, help, MeterType.HISTOGRAM).histogram(LabelSet.of(labels), buckets.clone());
     }
 
+    void remove(String labelValue) {
+        families.values().forEach(family -> family.remove(labelValue));
+    }
+
     private MeterFamily family(String name, String help, MeterType type) {
         MeterFamily family = families.computeIfAbsent(name, absent -> {
             if (!NAME.matcher(name).matches()) {

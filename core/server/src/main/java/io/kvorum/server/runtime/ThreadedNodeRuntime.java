@@ -192,6 +192,11 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
         return metrics;
     }
 
+    /** Removes every time series that has a label with this value. Any thread. */
+    public void removeMetrics(String labelValue) {
+        metrics.remove(labelValue);
+    }
+
     @Override
     public Path directory() {
         return directory;

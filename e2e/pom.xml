@@ -214,7 +214,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only for the build order: a generated project runs it -->
+    <!-- Only for the build order: a generated project and KubernetesBenchmarkIT run it -->
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-benchmarks</artifactId>

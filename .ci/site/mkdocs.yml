@@ -75,6 +75,7 @@ nav:
   - Research:
       - simulation.md
       - benchmarks.md
+      - kubernetes-benchmark.md
       - etcd's behaviour:
           - rules/README.md
           - rules/behaviour.md

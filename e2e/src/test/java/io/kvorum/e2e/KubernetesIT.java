@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class KubernetesIT {
     private static final int LIMIT_SECONDS = 90;
     private static final int MANY = 60;
+    private static final int PODS = Integer.getInteger("kvorum.kubernetes.pods", 60);
     private static final String OBJECTS = "/api/v1/namespaces/default/configmaps";
 
     private final List<Process> processes = new ArrayList<>();
@@ -35,9 +37,10 @@ final class KubernetesIT {
     private KubeadmNode node;
     private ServerProcess server;
     private int metricsPort;
+    private ApiServerPods pods;
 
     @BeforeAll
-    void start(@TempDir Path temporary) {
+    void start(@TempDir Path temporary) throws Exception {
         directory = temporary;
         kubectl = Programs.require("kubectl");
         Path apiServer = Programs.require("kube-apiserver");
@@ -48,6 +51,8 @@ final class KubernetesIT {
         server.awaitServing();
         List<String> command = new ArrayList<>(List.of(apiServer.toString()));
         command.addAll(node.flagsOf("kube-apiserver"));
+        pods = new ApiServerPods(directory, ports.get(0));
+        command.addAll(pods.apiServerFlags());
         start("kube-apiserver.log", command);
         awaitReady();
     }
@@ -145,6 +150,20 @@ final class KubernetesIT {
         assertThat(kubectl("apply", "--namespace=strict", "--filename=" + objects))
                 .contains("statefulset.apps/kvorum created", "poddisruptionbudget.policy/kvorum created")
                 .doesNotContain("Warning");
+    }
+
+    @Test
+    void podsAreCreatedWatchedAndListed() throws Exception {
+        kubectl("create", "serviceaccount", "default");
+        List<String> names =
+                IntStream.range(0, PODS).mapToObj("load-%06d"::formatted).toList();
+        try (Stream<String> watched = pods.watch()) {
+            CompletableFuture<List<String>> added = CompletableFuture.supplyAsync(
+                    () -> watched.limit(PODS).sorted().toList(), task -> new Thread(task).start());
+            pods.create(names);
+            assertThat(added.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(names);
+        }
+        assertThat(pods.list(Math.min(500, PODS / 3 + 1))).isEqualTo(names);
     }
 
     @Test

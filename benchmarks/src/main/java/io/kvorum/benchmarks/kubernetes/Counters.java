@@ -41,7 +41,7 @@ record Counters(
                 Series.BACKLOG,
                 (double) backlog,
                 Series.COMPACTING,
-                100 * rateSince(earlier, counters -> counters.compactions.seconds()),
+                Math.min(100, 100 * rateSince(earlier, counters -> counters.compactions.seconds())),
                 Series.DISK,
                 usage.diskBytes() / MIB,
                 Series.WRITTEN,

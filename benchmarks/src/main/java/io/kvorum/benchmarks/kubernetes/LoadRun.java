@@ -173,6 +173,7 @@ final class LoadRun {
 
     private Counters counters() {
         Target.Usage usage = target.observe(log.bytes());
+        log.setBudget(target.writeBudget());
         Duration generatorCpu =
                 ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
         return new Counters(

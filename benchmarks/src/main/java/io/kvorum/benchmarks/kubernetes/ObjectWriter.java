@@ -80,8 +80,9 @@ final class ObjectWriter {
                         .setRequestRange(RangeRequest.newBuilder().setKey(key)))
                 .build();
         Write write = new Write(key, request.toByteArray());
-        log.started(write.result);
-        write.send();
+        if (log.admit(write.result, key.size() + value.length)) {
+            write.send();
+        }
         return write.result;
     }
 

@@ -19,6 +19,7 @@ final class RunningCluster implements Target, AutoCloseable {
     private final String prefix;
     private final long initialBytes;
     private final long limitBytes;
+    private long roomBytes;
     private long loggedIn = System.nanoTime();
 
     /** @throws IllegalStateException if the initial data would not fit */
@@ -69,19 +70,24 @@ final class RunningCluster implements Target, AutoCloseable {
         return new Usage((double) status.getDbSize(), Double.NaN, Double.NaN, Double.NaN);
     }
 
+    /** A store may need up to twice the size of the data, because of partly filled pages. */
+    @Override
+    public long writeBudget() {
+        return roomBytes / 2;
+    }
+
     private static long size(StatusResponse status) {
         return Math.max(status.getDbSize(), status.getDbSizeInUse());
     }
 
     private void requireRoom(long bytes) {
-        if (bytes > limitBytes) {
+        roomBytes = limitBytes - bytes;
+        if (roomBytes < 0) {
             throw new IllegalStateException(String.format(
                     Locale.ROOT,
-                    "the store would hold %,d MiB, more than %.0f %% of its quota (%,d MiB); use fewer --pods or"
-                            + " --seconds, or raise the cluster's --quota-backend-bytes",
+                    "the store would hold %,d MiB, more than %.0f %% of its quota; " + WriteLog.QUOTA_REMEDY,
                     bytes >> 20,
-                    100 * QUOTA_SHARE,
-                    limitBytes >> 20));
+                    100 * QUOTA_SHARE));
         }
     }
 

@@ -13,6 +13,11 @@ interface Target {
     /** A compaction applies to all keys of the store, not only to the prefix. */
     boolean allowsCompaction();
 
+    /** How many bytes of keys and values may be written between the last call of {@link #observe} and the next. */
+    default long writeBudget() {
+        return Long.MAX_VALUE;
+    }
+
     /**
      * Called for every sample.
      *

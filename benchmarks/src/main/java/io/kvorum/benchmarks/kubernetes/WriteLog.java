@@ -8,6 +8,8 @@ import org.HdrHistogram.Recorder;
 
 /** Counts the acknowledged writes of a run, and finds the revision before which history may be compacted. Thread-safe. */
 final class WriteLog {
+    static final String QUOTA_REMEDY = "use fewer --pods or --seconds, or raise the cluster's --quota-backend-bytes";
+
     private static final int MARKS = 1_000;
 
     private record Mark(long bytes, long revision) {}
@@ -20,6 +22,7 @@ final class WriteLog {
     private long revision;
     private long failures;
     private long inFlight;
+    private long budget = Long.MAX_VALUE;
     private long historyStart;
 
     /** @param historyBytes how much history {@link #historyStart} keeps; 0 if it is not used */
@@ -27,10 +30,21 @@ final class WriteLog {
         this.historyBytes = historyBytes;
     }
 
-    /** Counts a write as in flight until its result completes. */
-    synchronized void started(CompletableFuture<?> write) {
+    /** Limits the size of the writes that are admitted from now on. */
+    synchronized void setBudget(long budgetBytes) {
+        budget = budgetBytes;
+    }
+
+    /** Counts a write as in flight until its result completes. If it exceeds the budget, fails it and returns false. */
+    synchronized boolean admit(CompletableFuture<?> write, int size) {
+        if (size > budget) {
+            write.completeExceptionally(new IllegalStateException("the store is close to its quota; " + QUOTA_REMEDY));
+            return false;
+        }
+        budget -= size;
         inFlight++;
         write.whenComplete((result, failure) -> finished());
+        return true;
     }
 
     private synchronized void finished() {

@@ -18,7 +18,7 @@ public final class PackagedServer {
      * The Java of these tests. Their servers live for seconds: to warm them up and to compile them well costs more than it brings.
      * Each is as in a container of 512 MiB: half of that is for the heap.
      */
-    static final Map<String, String> VARIABLES = Map.of(
+    public static final Map<String, String> VARIABLES = Map.of(
             "JAVA_HOME",
             System.getProperty("java.home"),
             "KVORUM_JAVA_OPTS",

@@ -11,14 +11,17 @@ import io.kvorum.api.rpc.Need;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.cluster.KnownLeader;
+import io.kvorum.engine.health.Monitoring;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.spi.MemberId;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.cluster.ClusterState;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What every call is checked for before its own rules, and who makes it (R395). Any thread.
@@ -29,9 +32,14 @@ import java.util.stream.Collectors;
  * <p>While users are off a call goes on at once. Else it may have to wait until this member has heard of its token.
  */
 final class CallGate {
+    /** The RPCs whose services call this gate themselves. */
+    static final List<Rpc<?, ?, ?>> OWN_RPCS = Stream.concat(
+                    EtcdRpcs.ALL.stream(), Stream.of(Monitoring.CLUSTER_HEALTH))
+            .toList();
+
     /** By the class of the request. Two RPCs with the same one have the same need. */
     private static final Map<Class<?>, Need> NEEDS =
-            EtcdRpcs.ALL.stream().collect(Collectors.toMap(rpc -> rpc.request().getClass(), Rpc::need, CallGate::same));
+            OWN_RPCS.stream().collect(Collectors.toMap(rpc -> rpc.request().getClass(), Rpc::need, CallGate::same));
 
     private final MemberId self;
     private final ClusterState cluster;

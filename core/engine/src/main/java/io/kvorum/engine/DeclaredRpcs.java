@@ -1,7 +1,6 @@
 package io.kvorum.engine;
 
 import com.google.protobuf.Message;
-import io.kvorum.api.rpc.EtcdRpcs;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import java.util.Collections;
@@ -16,7 +15,7 @@ record DeclaredRpcs(CallGate calls) {
     private static final Set<Rpc<?, ?, ?>> ETCD = Collections.newSetFromMap(new IdentityHashMap<>());
 
     static {
-        ETCD.addAll(EtcdRpcs.ALL);
+        ETCD.addAll(CallGate.OWN_RPCS);
     }
 
     Services judged(Services services) {

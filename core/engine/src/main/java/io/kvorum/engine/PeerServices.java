@@ -6,6 +6,8 @@ import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.forward.LeaderCalls;
+import io.kvorum.engine.health.HealthObserver;
+import io.kvorum.engine.health.HealthReports;
 import io.kvorum.engine.join.JoinContext;
 import io.kvorum.engine.join.Joins;
 import io.kvorum.engine.lease.LeaseAnswers;
@@ -89,6 +91,15 @@ final class PeerServices implements Component {
                 new LeaderCalls.Rules(
                         config.timing().requestTimeout(), config.timing().twoElectionTimeouts(), true));
         return new LeaseForwarding(here, leaseCalls);
+    }
+
+    /** Makes this member answer for the cluster's health as a leader. Once, before the peers start. */
+    HealthReports health(Consensus consensus) {
+        HealthReports reports = new HealthReports(
+                new HealthObserver(config, runtime.clock(), consensus, cluster, peers),
+                peers.channel(HealthReports.CHANNEL));
+        reports.channel().receive(new MembersOnly(reports, cluster));
+        return reports;
     }
 
     private LeaderCalls calls(String channelName, PeerReceiver here, LeaderCalls.Rules rules) {

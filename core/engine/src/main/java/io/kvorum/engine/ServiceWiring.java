@@ -19,6 +19,8 @@ import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.backup.Backups;
 import io.kvorum.engine.election.ElectionService;
 import io.kvorum.engine.election.LockService;
+import io.kvorum.engine.health.HealthReports;
+import io.kvorum.engine.health.Monitoring;
 import io.kvorum.engine.lease.LeaseAnswers;
 import io.kvorum.engine.lease.LeaseAuthority;
 import io.kvorum.engine.lease.LeaseReads;
@@ -93,7 +95,15 @@ record ServiceWiring(
                 .add(KeysV2.class, keysV2(calls, usersV2))
                 .add(AuthV2.class, new AuthV2Service(calls, core.proposals, passwords, usersV2))
                 .add(NodeStatistics.class, statistics)
+                .add(Monitoring.class, monitoring(careCalls))
+                .declare(Monitoring.CLUSTER_HEALTH)
                 .build();
+    }
+
+    private Monitoring monitoring(CallGate calls) {
+        HealthReports reports = peers.health(consensus);
+        return (context, request, reply) ->
+                calls.admitAtLearner(context, request, reply, caller -> reports.report(reply));
     }
 
     private Kv kv(CallGate calls) {

@@ -24,6 +24,7 @@ final class ReadOnlyCalls {
             "etcdserverpb.Maintenance/Snapshot",
             "etcdserverpb.Maintenance/Status",
             "etcdserverpb.Watch/Watch",
+            "kvorumpb.Monitoring/ClusterHealth",
             "v2.Auth/MayManage",
             "v2.Auth/MayUse",
             "v2.Keys/Read",

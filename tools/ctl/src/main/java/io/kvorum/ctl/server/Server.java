@@ -71,6 +71,7 @@ public final class Server implements AutoCloseable {
                     "LeaseKeepAlive",
                     "MemberList",
                     "Status",
+                    "ClusterHealth",
                     "HashKV",
                     "LeaseTimeToLive",
                     "LeaseLeases",

@@ -1,6 +1,8 @@
 package io.kvorum.ctl.top;
 
+import io.kvorum.api.kvorumpb.ClusterHealthResponse;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What is known of a cluster at one time.
@@ -8,9 +10,16 @@ import java.util.List;
  * @param keys NaN if no member tells
  * @param leases -1 if no member tells
  * @param warnings alarms, members that do not answer, and what else needs attention; one line each
+ * @param health empty if no member reports it, as with etcd and older releases
  */
 record ClusterFigures(
-        List<MemberFigures> members, long revision, long term, double keys, long leases, List<String> warnings) {
+        List<MemberFigures> members,
+        long revision,
+        long term,
+        double keys,
+        long leases,
+        List<String> warnings,
+        Optional<ClusterHealthResponse> health) {
 
     /** The value for all members together; NaN if that makes no sense, or no member has one. */
     double together(Measure measure) {

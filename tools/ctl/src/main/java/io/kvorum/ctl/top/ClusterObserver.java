@@ -7,6 +7,9 @@ import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.api.etcdserverpb.MemberListResponse;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.api.etcdserverpb.StatusResponse;
+import io.kvorum.api.kvorumpb.ClusterHealthRequest;
+import io.kvorum.api.kvorumpb.ClusterHealthResponse;
+import io.kvorum.api.kvorumpb.MemberHealth.Condition;
 import io.kvorum.ctl.metrics.MetricsPage;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -172,6 +176,7 @@ final class ClusterObserver implements AutoCloseable {
     private ClusterFigures figures(List<Answer> answers) {
         List<MemberFigures> figures = new ArrayList<>();
         Warnings warnings = new Warnings(members);
+        Optional<ClusterHealthResponse> health = health(answers);
         long revision = 0;
         long term = 0;
         double keys = Double.NaN;
@@ -180,9 +185,19 @@ final class ClusterObserver implements AutoCloseable {
             String name = member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
             MemberSample sample = answer.sample;
             if (sample == null) {
-                warnings.add(name + " " + answer.problem);
+                // A member serves no clients until it has caught up.
+                boolean isSyncing = isCatchingUp(member, health);
+                if (!isSyncing) {
+                    warnings.add(name + " " + answer.problem);
+                }
                 figures.add(new MemberFigures(
-                        member.getID(), name, answer.endpoint, MemberFigures.OFFLINE, "", "", Map.of()));
+                        member.getID(),
+                        name,
+                        answer.endpoint,
+                        isSyncing ? "syncing" : MemberFigures.OFFLINE,
+                        "",
+                        "",
+                        Map.of()));
                 continue;
             }
             StatusResponse status = sample.status();
@@ -205,7 +220,37 @@ final class ClusterObserver implements AutoCloseable {
                             .computeIfAbsent(member.getID(), first -> new MemberHistory())
                             .values(sample)));
         }
-        return new ClusterFigures(figures, revision, term, keys, leases(answers), warnings.lines());
+        return new ClusterFigures(figures, revision, term, keys, leases(answers), warnings.lines(), health);
+    }
+
+    /** Asks first the members that have a leader: an isolated member reports no quorum although the others may have one. */
+    private Optional<ClusterHealthResponse> health(List<Answer> answers) {
+        List<Answer> responding = answers.stream()
+                .filter(answer -> answer.sample != null)
+                .sorted(Comparator.comparing(answer ->
+                        answer.sample == null || answer.sample.status().getLeader() == 0))
+                .toList();
+        for (Answer answer : responding) {
+            try {
+                return Optional.of(server(answer.endpoint)
+                        .call(
+                                "kvorumpb.Monitoring/ClusterHealth",
+                                ClusterHealthRequest.getDefaultInstance(),
+                                ClusterHealthResponse.parser(),
+                                limit));
+            } catch (ServerFailure unsupported) {
+                // Another member may be of a newer release.
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isCatchingUp(Member member, Optional<ClusterHealthResponse> health) {
+        return health.stream()
+                .flatMap(cluster -> cluster.getMembersList().stream())
+                .anyMatch(one -> one.getMember().getID() == member.getID()
+                        && (one.getCondition() == Condition.CATCHING_UP
+                                || one.getCondition() == Condition.AWAITING_PROMOTION));
     }
 
     private static String role(StatusResponse status) {

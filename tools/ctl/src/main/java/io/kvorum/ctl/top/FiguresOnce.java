@@ -2,6 +2,7 @@ package io.kvorum.ctl.top;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.kvorum.api.kvorumpb.MemberHealth;
 import io.kvorum.ctl.output.FiguresView;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,22 @@ final class FiguresOnce {
         return new FiguresView(Screen.plain(figures), json(figures).toString(), headings, rows);
     }
 
+    private static void addHealth(JsonObject member, MemberHealth health) {
+        member.addProperty("condition", HealthText.name(health.getCondition()));
+        if (health.hasSnapshot()) {
+            member.addProperty("snapshotBytes", health.getSnapshot().getBytes());
+            member.addProperty("snapshotTotalBytes", health.getSnapshot().getTotalBytes());
+            member.addProperty("snapshotSecondsLeft", health.getSnapshot().getSecondsLeft());
+        }
+    }
+
     private static JsonObject json(ClusterFigures figures) {
         JsonObject all = new JsonObject();
+        figures.health().ifPresent(health -> {
+            all.addProperty("state", HealthText.name(health.getState()));
+            all.addProperty("summary", health.getSummary());
+            all.addProperty("failuresTolerated", health.getFailuresTolerated());
+        });
         all.addProperty("revision", figures.revision());
         all.addProperty("raftTerm", figures.term());
         all.addProperty("leader", figures.leader());
@@ -46,6 +61,10 @@ final class FiguresOnce {
             one.addProperty("name", member.name());
             one.addProperty("endpoint", member.endpoint());
             one.addProperty("role", member.role());
+            figures.health().stream()
+                    .flatMap(health -> health.getMembersList().stream())
+                    .filter(health -> health.getMember().getID() == member.id())
+                    .forEach(health -> addHealth(one, health));
             one.addProperty("version", member.version());
             if (!member.kvorumVersion().isEmpty()) {
                 one.addProperty("kvorumVersion", member.kvorumVersion());

@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * What is known of a member at one time.
  *
- * @param role {@code leader}, {@code follower}, {@code learner}, or {@link #OFFLINE}
+ * @param role {@code leader}, {@code follower}, {@code learner}, {@code syncing} while it catches up and serves no clients, or {@link #OFFLINE}
  * @param version empty if it does not answer
  * @param kvorumVersion empty for etcd, and if the metrics are not available
  * @param values what it does not tell is missing

@@ -1,5 +1,6 @@
 package io.kvorum.ctl.top;
 
+import io.kvorum.api.kvorumpb.ClusterHealthResponse;
 import io.kvorum.ctl.top.Measure.Kind;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -52,6 +53,7 @@ final class Screen {
     List<String> lines(List<ClusterFigures> course, String footer) {
         ClusterFigures now = course.get(course.size() - 1);
         List<String> head = new ArrayList<>();
+        now.health().ifPresent(health -> head.addAll(healthLines(health)));
         head.add(title(now));
         for (String warning : now.warnings()) {
             head.add(ink.bad(cut(warning, columns)));
@@ -82,6 +84,17 @@ final class Screen {
             window.add(ink.faint(cut(footer, columns)));
         }
         return window;
+    }
+
+    private List<String> healthLines(ClusterHealthResponse health) {
+        return HealthText.lines(health).stream()
+                .map(line -> cut(line, columns))
+                .map(line -> switch (health.getState()) {
+                    case HEALTHY -> ink.good(line);
+                    case HEALING, STANDBY -> ink.drawn(line);
+                    default -> ink.bad(line);
+                })
+                .toList();
     }
 
     private static int count(List<List<String>> groups) {

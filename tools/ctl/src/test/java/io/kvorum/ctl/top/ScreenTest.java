@@ -2,10 +2,15 @@ package io.kvorum.ctl.top;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.api.kvorumpb.ClusterHealthResponse;
+import io.kvorum.api.kvorumpb.MemberHealth;
+import io.kvorum.api.kvorumpb.SnapshotTransfer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +36,7 @@ final class ScreenTest {
                     i == 1 ? "" : "1." + i % 4 + ".0",
                     values));
         }
-        return new ClusterFigures(members, 123_456, 7, 1000, 3, List.of(warnings));
+        return new ClusterFigures(members, 123_456, 7, 1000, 3, List.of(warnings), Optional.empty());
     }
 
     @ParameterizedTest
@@ -62,6 +67,30 @@ final class ScreenTest {
     @Test
     void theTitleListsTheKvorumVersionsThatRun() {
         assertThat(Screen.plain(cluster(5)).get(0)).endsWith("   Kvorum 1.0.0, 1.2.0, 1.3.0");
+    }
+
+    @Test
+    void theStateAndTheProgressComeFirst() {
+        ClusterHealthResponse health = ClusterHealthResponse.newBuilder()
+                .setState(ClusterHealthResponse.State.HEALING)
+                .setSummary("Member n3 is catching up.")
+                .addMembers(MemberHealth.newBuilder()
+                        .setMember(Member.newBuilder().setName("n3"))
+                        .setSnapshot(SnapshotTransfer.newBuilder()
+                                .setBytes(300_000_000)
+                                .setTotalBytes(1_200_000_000)
+                                .setSecondsLeft(45)))
+                .addMembers(MemberHealth.newBuilder()
+                        .setMember(Member.newBuilder().setID(0xab))
+                        .setEntriesBehind(20_000))
+                .build();
+        ClusterFigures figures = new ClusterFigures(cluster(3).members(), 1, 1, 1, 1, List.of(), Optional.of(health));
+        assertThat(new Screen(80, 24, Ink.PLAIN).lines(List.of(figures), "q"))
+                .hasSize(24)
+                .startsWith(
+                        "HEALING: Member n3 is catching up.",
+                        "n3: 300 MB of 1.2 GB, about 45 s left",
+                        "ab: 20000 entries behind");
     }
 
     @Test

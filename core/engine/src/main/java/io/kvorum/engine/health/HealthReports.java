@@ -1,0 +1,70 @@
+package io.kvorum.engine.health;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.kvorum.api.Reply;
+import io.kvorum.api.kvorumpb.ClusterHealthResponse;
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.peer.PeerCallException;
+import io.kvorum.spi.peer.PeerChannel;
+import io.kvorum.spi.peer.PeerReceiver;
+import io.kvorum.spi.peer.PeerTarget;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Gets the cluster's health from the leader, which alone knows each member's progress, so that all members report the same. On
+ * {@link #CHANNEL}, the request is empty and the response is a {@link ClusterHealthResponse}. Any thread.
+ */
+public record HealthReports(HealthObserver observer, PeerChannel channel) implements PeerReceiver {
+    public static final String CHANNEL = "health";
+
+    /** Shorter than the time for which {@code kvorumctl top} waits. */
+    private static final Duration LEADER_TIMEOUT = Duration.ofMillis(1500);
+
+    /** Never fails: without a response from the leader, it reports this member's own view. */
+    public void report(Reply<ClusterHealthResponse> reply) {
+        ConsensusStatus status = observer.consensus().status();
+        Optional<MemberId> leader = status.leader();
+        if (leader.isEmpty()
+                || status.role() == ConsensusStatus.Role.LEADER
+                || observer.consensus().readOnlyReason().isPresent()) {
+            reply.complete(observer.observe(Optional.empty()));
+            return;
+        }
+        channel.call(new PeerTarget.Known(leader.get()), Bytes.EMPTY, LEADER_TIMEOUT)
+                .whenComplete((response, failure) -> reply.complete(
+                        failure == null
+                                ? decode(response)
+                                : observer.observe(isRefusal(failure) ? Optional.empty() : leader)));
+    }
+
+    /** A leader of an older release runs, but does not have this channel. */
+    private static boolean isRefusal(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof PeerCallException call && call.outcome() == PeerCallException.Outcome.REFUSED;
+    }
+
+    private ClusterHealthResponse decode(Bytes response) {
+        try {
+            return ClusterHealthResponse.parser().parseFrom(response.array(), response.offset(), response.length());
+        } catch (InvalidProtocolBufferException malformed) {
+            return observer.observe(Optional.empty());
+        }
+    }
+
+    @Override
+    public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
+        return CompletableFuture.completedFuture(
+                Bytes.wrap(observer.observe(Optional.empty()).toByteArray()));
+    }
+
+    @Override
+    public void onMessage(MemberId from, Bytes message) {
+        // This channel has only calls.
+    }
+}

@@ -179,10 +179,13 @@ final class ConsoleClusterIT {
 
         open(cluster.leader());
         browser.see("Not reachable");
+        browser.see("Degraded");
+        browser.see("The cluster tolerates no further failure.");
         browser.click("Move leader");
         browser.await("document.querySelector('option:disabled').innerText === '" + lost.name() + " (not reachable)'");
         browser.press("Escape");
         lost.start();
         browser.await("!document.querySelector('main').innerText.includes('Not reachable')");
+        browser.see("Healthy");
     }
 }

@@ -2,11 +2,19 @@ package io.kvorum.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import io.kvorum.server.Kvorum;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,6 +113,124 @@ final class ConsoleIT {
         browser.see("1 found in");
         browser.click("many/1777");
         browser.see("The value is empty.");
+        open("folder/many/");
+        browser.click("Delete folder");
+        browser.see("Delete 1,000 keys?");
+        browser.click("Delete");
+        browser.see("Type 1000 to confirm the deletion.");
+        assertThat(store.get("many/1777")).isNotNull();
+        browser.fill("Number of keys", "1000");
+        browser.click("Delete");
+        browser.see("Deleted 1,000 keys.");
+    }
+
+    @Test
+    void aFolderHasAPageAndIsDeletedOnlyAsCounted() {
+        List<String> inside = List.of("bin/\u00ff\u0000%/", "bin/\u00ff\u0000%/a", "bin/\u00ff\u0000%/sub/\u00ff");
+        List<String> outside = List.of("bin/\u00ff\u0000%", "bin/\u00ff\u0000%0", "bin/\u00ff\u0000%.");
+        Stream.concat(inside.stream(), outside.stream()).forEach(key -> store.put(key, "v"));
+        open("keys");
+        browser.click("bin/");
+        browser.see("6 keys");
+        browser.click("\\xff\\x00%/");
+        browser.await("document.querySelector('article strong').innerText === '3 keys'");
+        browser.click("Delete folder");
+        browser.see("Delete 3 keys?");
+        store.put(inside.get(0) + "late", "v");
+        browser.click("Delete");
+        browser.see("nothing was deleted");
+        assertThat(inside).allMatch(key -> store.get(key) != null);
+        browser.click("Cancel");
+        browser.click("Delete folder");
+        browser.see("Delete 4 keys?");
+        browser.click("Delete");
+        browser.see("Deleted 4 keys.");
+        browser.see("This folder is empty");
+        assertThat(inside).allMatch(key -> store.get(key) == null);
+        assertThat(outside).allMatch(key -> store.get(key) != null);
+        browser.evaluate("document.querySelector('.breadcrumbs a').click()");
+        browser.await("location.hash === '#/folder/bin/' && document.querySelectorAll('.entries a').length === 3");
+    }
+
+    /** The file has the values that kube-apiserver stored, and the objects that it returned for them as JSON. */
+    @Test
+    void kubernetesObjectsHaveTheFieldsThatTheApiServerReturns() throws IOException {
+        open("keys");
+        for (String line : Files.readAllLines(Path.of("src/test/resources/console/kubernetes-1.34.jsonl"))) {
+            JsonObject sample = JsonParser.parseString(line).getAsJsonObject();
+            String value = sample.get("value").getAsString();
+            store.call("kv/put", Map.of("key", Store.base64(sample.get("key").getAsString()), "value", value));
+            if (sample.has("object")) {
+                JsonElement json = browser.evaluate(
+                        "import('./kubernetes.js').then(k => k.toJson(k.decode(atob('" + value + "'))))");
+                assertContains(
+                        sample.get("key").getAsString(),
+                        JsonParser.parseString(json.getAsString()),
+                        sample.get("object"));
+            }
+        }
+        open("keys//registry/configmaps/default/settings");
+        browser.see("ConfigMap (v1)");
+        browser.see("note: <img src=x onerror=alert(1)>");
+        assertThat(browser.text()).doesNotContain("kubectl-create");
+        browser.click("YAML");
+        browser.see("manager: kubectl-create");
+        browser.click("Edit");
+        browser.await("document.querySelector('textarea').value.startsWith('6b 38 73 00')");
+        open("keys//registry/roles/default/reader");
+        browser.see("name: reader");
+        browser.see("1: services");
+        open("keys//registry/secrets/default/login");
+        browser.see("type: Opaque");
+        assertThat(browser.text()).doesNotContain("example-password");
+        open("keys//registry/podtemplates/default/encrypted");
+        browser.see("Encrypted by the Kubernetes API server with aescbc:v1, key “key1”.");
+    }
+
+    /** The stored form also has the zeros that JSON omits, and lacks its nulls and empty strings. */
+    private static void assertContains(String path, JsonElement actual, JsonElement expected) {
+        if (expected instanceof JsonObject object) {
+            object.entrySet().stream()
+                    .filter(field -> !field.getValue().isJsonNull())
+                    .forEach(field -> assertContains(
+                            path + "." + field.getKey(),
+                            actual.getAsJsonObject().asMap().getOrDefault(field.getKey(), new JsonPrimitive("")),
+                            field.getValue()));
+        } else if (expected instanceof JsonArray array) {
+            assertThat(actual.getAsJsonArray()).as(path).hasSameSizeAs(array);
+            IntStream.range(0, array.size())
+                    .forEach(i -> assertContains(
+                            path + "." + i, actual.getAsJsonArray().get(i), array.get(i)));
+        } else {
+            assertThat(actual).as(path).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void malformedKubernetesValuesAreShownWithinLimits() {
+        open("keys");
+        JsonElement lengths = browser.evaluate("""
+                import('./value.js').then(({formOf, formsOf, valueView, written}) => {
+                    const varint = n => n < 128 ? String.fromCharCode(n) : String.fromCharCode(n & 127 | 128) + varint(n >> 7);
+                    const field = (number, bytes) => varint(number << 3 | 2) + varint(bytes.length) + bytes;
+                    const pod = raw => 'k8s\\0' + field(1, field(1, 'v1') + field(2, 'Pod')) + field(2, raw);
+                    const valid = pod(field(1, field(1, 'a') + field(8, '\\x08\\x7f') + field(11, field(1, 'k') + field(2, 'v')))
+                        + field(2, field(1, field(2, field(2, field(2, field(1, '1Gi')))))));
+                    for (let at = 0; at < valid.length; at++) {
+                        for (const rest of ['', ...Array.from('\\0\\x08\\x0d\\x7f\\xff', byte => byte + valid.slice(at + 1))]) {
+                            const value = valid.slice(0, at) + rest;
+                            Object.keys(formsOf(value)).forEach(form => valueView(value, form));
+                        }
+                    }
+                    let deep = '';
+                    for (let level = 0; level < 5000; level++) deep = field(1, deep);
+                    return [pod(field(9, deep)), pod('\\x48\\x01'.repeat(500000))]
+                        .map(value => written(value, formOf(value)))
+                        .map(text => text.includes('too large to decode') ? text.length : 0);
+                })""");
+        assertThat(lengths.getAsJsonArray())
+                .hasSize(2)
+                .allSatisfy(length -> assertThat(length.getAsInt()).isBetween(1, 200_000));
     }
 
     @Test
@@ -254,6 +380,7 @@ final class ConsoleIT {
     void theClusterShowsItselfAndAsksBeforeItChangesSomething() {
         open("cluster");
         browser.see("Leader");
+        browser.see("single voting member");
         browser.see(store.call("maintenance/status", Map.of()).get("version").getAsString());
         browser.await("document.querySelectorAll('polyline').length > 0");
         browser.click("Defragment");

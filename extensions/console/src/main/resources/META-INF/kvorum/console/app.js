@@ -16,18 +16,18 @@ const user = document.getElementById('user');
 let name = null;
 let page = null;
 
-/** An address is #/page, or #/page/what, in the form of keys that people type. */
+/** An address is #/page, or #/page/what, in the form of keys that people type. #/folder/prefix belongs to the keys. */
 function go() {
     const [, wanted, argument] = /^#\/(\w+)(?:\/(.*))?$/s.exec(location.hash) ?? [];
     const next = Object.hasOwn(PAGES, wanted) ? wanted : 'keys';
     const what = argument ? read(decoded(argument)) : null;
     if (next === name && page.go) {
-        page.go(what);
+        page.go(what, wanted === 'folder');
         return;
     }
     page?.close();
     name = next;
-    page = PAGES[next](what);
+    page = PAGES[next](what, wanted === 'folder');
     replace(main, page.node);
     document.title = `${document.querySelector(`nav a[href="#/${next}"]`).textContent} · Kvorum`;
     document

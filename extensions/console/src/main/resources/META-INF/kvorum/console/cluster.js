@@ -3,6 +3,7 @@ import {button, element, replace, table} from './dom.js';
 import {call, get} from './api.js';
 import {compact, defragment, disarm, moveLeader} from './actions.js';
 import {problem} from './dialog.js';
+import {conditionView, healthView} from './health.js';
 import {parse, quantile, total} from './metrics.js';
 import {Plot} from './plot.js';
 import {size} from './value.js';
@@ -52,6 +53,7 @@ function alarmsIn(status) {
 
 export function clusterPage() {
     const trouble = element('div');
+    const state = element('div');
     const facts = element('div');
     const alarms = element('div');
     const members = element('div');
@@ -61,25 +63,28 @@ export function clusterPage() {
         PLOTS.map(([plot]) => plot.node),
     );
     const latencies = element('section', {}, element('h2', {}, 'This member'), plots);
-    const node = element('div.page', {}, element('h1', {}, 'Cluster'), trouble, facts, alarms, members, latencies);
+    const node = element('div.page', {}, element('h1', {}, 'Cluster'), trouble, state, alarms, facts, members, latencies);
     let closed = false;
     let last = null;
     let shown = '';
     let failure;
     let others = [];
-    let unreachable = [];
     let kvorumVersion = null;
 
     async function read() {
-        const [status, list] = await Promise.all([
-            call('maintenance/status'),
-            call('cluster/member/list', {linearizable: false}).catch(() => ({})),
-        ]);
+        const [status, health] = await Promise.all([call('maintenance/status'), call('kvorum/cluster/health')]);
+        const view = healthView(health);
+        if (!view.isEqualNode(state.firstChild)) {
+            replace(state, view);
+        }
         // Drawn again only after a change, so that a button keeps the focus.
-        const now = JSON.stringify([status, list, unreachable, kvorumVersion]);
+        const conditions = (health.members ?? [])
+            .map(({member, condition}) => ({name: '', ...member, condition}))
+            .sort((one, other) => one.name.localeCompare(other.name, 'en', {numeric: true}));
+        const now = JSON.stringify([status, conditions, kvorumVersion]);
         if (now !== shown) {
             shown = now;
-            draw(status, list.members ?? [], alarmsIn(status));
+            draw(status, conditions, alarmsIn(status));
         }
     }
 
@@ -90,7 +95,6 @@ export function clusterPage() {
             return;
         }
         const series = parse(await answer.text());
-        unreachable = withoutConnection(series);
         kvorumVersion = /server_version="([^"]*)"/.exec(series.get('kvorum_server_version')?.[0].labels)?.[1] ?? null;
         const time = performance.now();
         if (last) {
@@ -108,6 +112,8 @@ export function clusterPage() {
                 error && problem(error),
                 error && others.length > 0 && element('p.quiet', {}, 'Meanwhile, open ', consolesOf(others), '.'),
             );
+            // The last known state would be misleading.
+            state.hidden = Boolean(error);
             [facts, alarms, members, latencies].forEach(part => part.classList.toggle('stale', Boolean(error)));
         }
     }
@@ -129,7 +135,7 @@ export function clusterPage() {
         const leader = all.find(member => member.ID === status.leader);
         const own = status.header.member_id;
         const leads = status.leader === own;
-        const reachable = member => member.ID === own || !unreachable.includes(hexId(member.ID));
+        const reachable = member => !['UNREACHABLE', 'NOT_STARTED', 'BEING_REPLACED'].includes(member.condition);
         others = all.filter(member => member.ID !== own && reachable(member));
         replace(
             facts,
@@ -158,12 +164,14 @@ export function clusterPage() {
                         'aria-label': 'Quota usage',
                     }),
                 ),
-                figure('API version', status.version, `cluster ${hexId(status.header.cluster_id)}`),
-                kvorumVersion && figure('Kvorum version', kvorumVersion, 'of this member'),
+                figure(kvorumVersion ? 'Kvorum version' : 'API version', kvorumVersion ?? status.version, [
+                    kvorumVersion && `API ${status.version}, `,
+                    `cluster ${hexId(status.header.cluster_id)}`,
+                ]),
             ),
-            // Alarms have lines of their own.
+            // Alarms and a missing leader are shown above.
             (status.errors ?? [])
-                .filter(error => !error.includes('alarm:'))
+                .filter(error => !/alarm:|etcdserver: no leader/.test(error))
                 .map(error => problem(new Error(error))),
         );
         replace(
@@ -197,20 +205,21 @@ export function clusterPage() {
                     button('Defragment', () => defragment(nameOf(all, own))),
                 ),
                 table(
-                    ['Name', 'Role', 'Client URLs', 'Peer URLs', 'ID'],
+                    ['Name', 'Status', 'Role', 'Client URLs', 'Peer URLs', 'ID'],
                     all.map(member => [
                         element(
                             'span',
                             {},
-                            member.name || element('span.quiet', {}, 'not started'),
+                            member.name || element('span.quiet', {}, 'no name yet'),
                             member.ID === own && element('small.tag', {}, 'this member'),
                         ),
-                        !reachable(member)
-                            ? element('span.removed', {}, 'Not reachable')
-                            : member.ID === status.leader
-                              ? element('strong', {}, 'Leader')
-                              : member.isLearner
-                                ? 'Learner'
+                        conditionView(member),
+                        member.isLearner
+                            ? 'Learner'
+                            : !reachable(member) || !status.leader
+                              ? 'Voter'
+                              : member.ID === status.leader
+                                ? element('strong', {}, 'Leader')
                                 : 'Follower',
                         (member.clientURLs ?? []).map(url =>
                             element('span.line', {}, member.ID === own ? url : consoleOf(url)),
@@ -219,14 +228,14 @@ export function clusterPage() {
                         element('code', {}, hexId(member.ID)),
                     ]),
                 ),
-                all.some(member => !reachable(member)) &&
+                all.some(member => member.condition === 'UNREACHABLE') &&
                     element(
                         'p.quiet',
                         {},
                         'Check that the unreachable member is running, and read its log.' +
                             ' If its data is lost or damaged, replace it: docs/recovery.md has the commands.',
                     ),
-                !leads && leader && element('p.quiet', {}, 'To move the leader, open ', consolesOf([leader]), '.'),
+                !leads && leader && reachable(leader) && element('p.quiet', {}, 'To move the leader, open ', consolesOf([leader]), '.'),
             ),
         );
     }
@@ -252,9 +261,3 @@ const consolesOf = members => [
     'the console of ',
     members.map((member, index) => [index > 0 && ' or ', consoleOf(member.clientURLs?.[0] ?? '', member.name)]),
 ];
-
-/** Ids of members that this one has lost: it measures each connection. */
-const withoutConnection = series =>
-    (series.get('etcd_network_active_peers') ?? [])
-        .filter(connection => connection.value === 0)
-        .map(connection => /Remote="(\w+)"/.exec(connection.labels)[1]);

@@ -30,7 +30,7 @@ async function write(key, value, base, lease) {
 /** How a value is typed: as text, or as digits if it is none. */
 class Typed {
     constructor(value) {
-        this.bytes = formOf(value) === 'hex';
+        this.bytes = ['hex', 'tree'].includes(formOf(value));
         const text = toText(value);
         this.json = !this.bytes && isJson(text);
         this.oneLine = this.json && compact(text) === text;

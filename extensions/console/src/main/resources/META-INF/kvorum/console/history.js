@@ -141,7 +141,7 @@ export function changeView(now, before) {
     const form =
         formOf(now) === formOf(before)
             ? formOf(now)
-            : formOf(now) === 'hex' || formOf(before) === 'hex'
+            : [now, before].some(value => ['hex', 'tree'].includes(formOf(value)))
               ? 'hex'
               : 'text';
     return differenceView(written(before, form), written(now, form));

@@ -3,8 +3,10 @@ import {button, choice, element, empty, replace} from './dom.js';
 import {call} from './api.js';
 import {fromBase64, show, toBase64} from './bytes.js';
 import {ask, problem, say} from './dialog.js';
-import {formOf, formsOf, size, valueView} from './value.js';
+import {formOf, formsOf, size, valueView, written} from './value.js';
 import {createKey, editor} from './edit.js';
+import {breadcrumbs} from './breadcrumbs.js';
+import {envelopeOf} from './kubernetes.js';
 import {HistoryList} from './history.js';
 
 /** How often an open key is compared with the store. */
@@ -12,7 +14,7 @@ const LOOK_MILLISECONDS = 5000;
 
 export class KeyPage {
     /** @param {function(boolean)} changed called when it is seen that the key has come or gone */
-    constructor(key, changed) {
+    constructor(key, separator, changed) {
         this.key = key;
         this.changed = changed;
         this.part = 'value';
@@ -20,15 +22,7 @@ export class KeyPage {
         this.news = element('div', {'aria-live': 'polite'});
         this.body = element('div');
         this.facts = element('div');
-        this.node = element(
-            'article',
-            {},
-            element('a.back', {href: '#/keys'}, 'All keys'),
-            element('h1', {tabindex: -1}, names(key)),
-            this.facts,
-            this.news,
-            this.body,
-        );
+        this.node = element('article', {}, breadcrumbs(key, separator), this.facts, this.news, this.body);
         this.timer = setInterval(() => this.look(), LOOK_MILLISECONDS);
         this.load();
     }
@@ -77,11 +71,13 @@ export class KeyPage {
         }
         const {row} = this;
         this.value = fromBase64(row.value);
+        const object = envelopeOf(this.value);
         replace(
             this.facts,
             element(
                 'dl.facts',
                 {},
+                object && fact('Kind', [element('strong', {}, object.kind), ` (${object.apiVersion})`]),
                 fact('Revision', row.mod_revision),
                 fact('Version', row.version),
                 fact('Created in', row.create_revision),
@@ -133,13 +129,14 @@ export class KeyPage {
     }
 
     async copy() {
-        const text = this.body.querySelector('pre')?.textContent ?? '';
+        const isTree = this.part === 'value' && this.form === 'tree';
+        const text = isTree ? written(this.value, 'yaml') : (this.body.querySelector('pre')?.textContent ?? '');
         try {
             await navigator.clipboard.writeText(text);
             say('Copied.');
         } catch {
             // Browsers offer the clipboard to pages with TLS or on this machine only.
-            getSelection().selectAllChildren(this.body.querySelector('pre') ?? this.body);
+            getSelection().selectAllChildren(this.body.querySelector('.value') ?? this.body);
             say('Selected: copy it with the keyboard.');
         }
     }
@@ -206,9 +203,3 @@ export class KeyPage {
 }
 
 const fact = (name, value) => element('div', {}, element('dt', {}, name), element('dd', {}, value));
-
-/** A key that may break at its separators. */
-const names = key =>
-    show(key)
-        .split(/(?<=[/.:])/)
-        .flatMap(name => [name, element('wbr')]);

@@ -1,7 +1,8 @@
-/** The page of keys: the tree or what a search found, and beside it the key that was chosen. */
+/** The page of keys: the tree or what a search found, and beside it the key or the folder that was chosen. */
 import {button, element, empty, replace} from './dom.js';
 import {Tree, addressOf} from './tree.js';
 import {KeyPage} from './key.js';
+import {FolderPage} from './folder.js';
 import {createKey} from './edit.js';
 import {search} from './listing.js';
 import {show} from './bytes.js';
@@ -13,8 +14,11 @@ const FOUND_MAX = 500;
 /** What stays while other pages are looked at. */
 let separator = '/';
 
-/** @param {?string} key to show beside the tree */
-export function keysPage(key) {
+/**
+ * @param {?string} key to show beside the tree
+ * @param {boolean} isFolder whether it is a prefix
+ */
+export function keysPage(key, isFolder) {
     const tree = new Tree(separator);
     const found = element('div.found');
     const list = element('div.list', {}, tree.node, found);
@@ -36,6 +40,7 @@ export function keysPage(key) {
             change: () => {
                 separator = select.value;
                 tree.separator = separator;
+                view instanceof FolderPage && go(shown, true);
                 open();
             },
         },
@@ -147,12 +152,12 @@ export function keysPage(key) {
             element('span.name', {}, show(key)),
         );
 
-    function go(next) {
+    function go(next, folder) {
         shown = next;
         view?.close();
         view = null;
         page.classList.toggle('chosen', next !== null);
-        tree.select(next);
+        tree.select(next, folder);
         found
             .querySelectorAll('a')
             .forEach(row =>
@@ -161,14 +166,17 @@ export function keysPage(key) {
                     : row.removeAttribute('aria-current'),
             );
         if (next === null) {
-            replace(detail, empty('Choose a key', 'Its value, history and permissions appear here.'));
+            replace(detail, empty('Choose a key or a folder', 'A key’s value, history and permissions appear here.'));
         } else {
-            view = new KeyPage(next, exists => (exists ? open() : tree.remove(next)));
+            view = folder
+                ? new FolderPage(next, separator, open)
+                : new KeyPage(next, separator, exists => (exists ? open() : tree.remove(next)));
             replace(detail, view.node);
+            tree.reveal(next);
         }
     }
 
-    go(key);
+    go(key, isFolder);
     open();
     return {node: page, go, close: () => view?.close()};
 }

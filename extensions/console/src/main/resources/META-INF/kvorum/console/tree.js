@@ -8,6 +8,8 @@ import {session} from './api.js';
 /** How the address of a key is written. */
 export const addressOf = key => '#/keys/' + encodeURIComponent(show(key)).replaceAll('%2F', '/');
 
+export const folderAddressOf = prefix => addressOf(prefix).replace('#/keys/', '#/folder/');
+
 export class Tree {
     /** @param {string} separator between the names of folders */
     constructor(separator) {
@@ -20,7 +22,7 @@ export class Tree {
         });
         /** What each row stands for: key, folder, level, and next if it is the row that shows more. */
         this.entries = new WeakMap();
-        this.selected = null;
+        this.selected = {key: null, folder: false};
         this.root = {key: '', level: 0};
         /** Where there are keys that the user may read. */
         this.ranges = [EVERYTHING];
@@ -110,7 +112,7 @@ export class Tree {
         );
         row.classList.toggle('more', entry.more ?? false);
         row.style.setProperty('--level', entry.level);
-        row.ariaSelected = String(!entry.folder && entry.key === this.selected);
+        row.ariaSelected = String(this.isSelected(entry));
         this.entries.set(row, entry);
         return row;
     }
@@ -126,10 +128,20 @@ export class Tree {
         }
     }
 
+    /** A folder's name leads to its page. Its arrow only opens or closes it. */
     click(event) {
         const row = event.target.closest('[role=treeitem]');
-        if (row) {
-            this.focus(row);
+        if (!row) {
+            return;
+        }
+        this.focus(row);
+        const entry = this.entries.get(row);
+        const onArrow = event.detail > 0 && event.clientX < row.firstChild.getBoundingClientRect().left;
+        const navigates = entry?.folder && entry.key !== '' && !onArrow && !this.isSelected(entry);
+        if (navigates) {
+            location.hash = folderAddressOf(entry.key);
+        }
+        if (entry && !(navigates && row.ariaExpanded === 'true')) {
             this.use(row);
         }
     }
@@ -221,16 +233,23 @@ export class Tree {
         return entry !== undefined && !entry.folder && !entry.more && entry.key === key;
     }
 
-    /** Marks a key that is shown beside the tree. */
-    select(key) {
-        this.selected = key;
-        this.rows().forEach(row => (row.ariaSelected = String(this.isKey(row, key))));
+    /** Marks the key or the folder that is shown beside the tree. */
+    select(key, folder) {
+        this.selected = {key, folder};
+        this.rows().forEach(row => (row.ariaSelected = String(this.isSelected(this.entries.get(row)))));
+    }
+
+    isSelected(entry) {
+        return entry?.key === this.selected.key && Boolean(entry.folder) === this.selected.folder;
     }
 
     /** Opens the folders on the way to a key, as far as their first pages show it. */
     async reveal(key) {
         for (let row = this.toward(key); row && row.ariaExpanded === 'false'; row = this.toward(key)) {
             await this.use(row);
+            if (row.ariaExpanded === 'false') {
+                break; // It failed to load, or the user closed it.
+            }
         }
         this.node.querySelector('[aria-selected=true]')?.scrollIntoView({block: 'nearest'});
     }

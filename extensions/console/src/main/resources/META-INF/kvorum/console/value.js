@@ -1,7 +1,9 @@
-/** Shows values as what they are: text, JSON, YAML or bytes. */
+/** Shows values as what they are: text, JSON, YAML, a Kubernetes object or bytes. */
 import {button, element, replace} from './dom.js';
 import {hex, toText} from './bytes.js';
 import {indent, isJson, pieces, toYaml} from './json.js';
+import {decode, encryptionOf, envelopeOf, toJson} from './kubernetes.js';
+import {outline} from './outline.js';
 
 /** More characters than this are shown on request only, and without colours. */
 const SHOWN_MAX = 200_000;
@@ -9,13 +11,16 @@ const SHOWN_MAX = 200_000;
 /** Bytes that are shown at first in hexadecimal digits: each takes four characters. */
 const HEX_MAX = 4096;
 
-export const FORMS = {text: 'Text', json: 'JSON', yaml: 'YAML', hex: 'Hex'};
+export const FORMS = {tree: 'Tree', text: 'Text', json: 'JSON', yaml: 'YAML', hex: 'Hex'};
 
 /** @returns {string} the form that fits best */
 export function formOf(bytes) {
+    if (envelopeOf(bytes)) {
+        return 'tree';
+    }
     const text = toText(bytes);
     // eslint-disable-next-line no-control-regex
-    if (text === null || /[\x00-\x08\x0b\x0e-\x1f]/.test(text)) {
+    if (text === null || encryptionOf(bytes) || /[\x00-\x08\x0b\x0e-\x1f]/.test(text)) {
         return 'hex';
     }
     if (isJson(text)) {
@@ -26,6 +31,9 @@ export function formOf(bytes) {
 
 /** The forms that a value has; others say nothing about it. */
 export function formsOf(bytes) {
+    if (envelopeOf(bytes)) {
+        return {tree: FORMS.tree, yaml: FORMS.yaml, hex: FORMS.hex};
+    }
     const text = toText(bytes);
     const forms = {text: text !== null, json: text !== null && isJson(text), yaml: text !== null, hex: true};
     return Object.fromEntries(Object.entries(FORMS).filter(([form]) => forms[form]));
@@ -35,6 +43,10 @@ export function formsOf(bytes) {
 export function written(bytes, form) {
     if (form === 'hex') {
         return dump(bytes);
+    }
+    const object = decode(bytes);
+    if (object) {
+        return toYaml(toJson(object));
     }
     const text = toText(bytes);
     if (text === null) {
@@ -62,6 +74,19 @@ export function dump(bytes) {
 
 /** @returns {HTMLElement} */
 export function valueView(bytes, form) {
+    if (form === 'tree') {
+        const object = decode(bytes);
+        return outline(object, object.get('kind') === 'Secret' ? ['managedFields', 'annotations', 'data'] : ['managedFields']);
+    }
+    const encryption = encryptionOf(bytes);
+    if (!encryption) {
+        return textView(bytes, form);
+    }
+    const notice = `Encrypted by the Kubernetes API server with ${encryption.provider}, key “${encryption.key}”. Read it with kubectl.`;
+    return element('div', {}, element('p.news.encrypted', {}, notice), textView(bytes, form));
+}
+
+function textView(bytes, form) {
     if (bytes === '') {
         return element('p.quiet', {}, 'The value is empty.');
     }

@@ -34,6 +34,11 @@ public final class RaftFactory implements ConsensusFactory {
     }
 
     @Override
+    public boolean supportsAutomaticJoin() {
+        return true;
+    }
+
+    @Override
     public Consensus create(Config config, ConsensusContext context) {
         return new RaftConsensus(RaftSettings.of(config), context);
     }

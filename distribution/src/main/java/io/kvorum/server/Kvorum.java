@@ -123,7 +123,12 @@ public final class Kvorum implements AutoCloseable {
     public static final class Builder {
         /** Whoever gives one of these wants to talk to other members. */
         private static final List<String> PEER_SETTINGS = List.of(
-                "peer-transport", "listen-peer-urls", "initial-cluster", "discovery-srv", "discovery-endpoints");
+                "peer-transport",
+                "listen-peer-urls",
+                "initial-cluster",
+                "discovery-srv",
+                "discovery-endpoints",
+                "join");
 
         private final Map<String, String> settings = new LinkedHashMap<>();
         private final List<KvorumPlugin> plugins = new ArrayList<>();

@@ -23,7 +23,10 @@ import io.kvorum.spi.ComponentException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,10 +153,25 @@ public final class Main {
     }
 
     private static int serve(Configuration configuration, SystemdNotice systemd) {
-        Node node = start(configuration, systemd, new ProcessEnd(systemd)::closeOnSignal);
-        node.halted().toCompletableFuture().join();
-        node.close();
-        return node.removed() ? 0 : 1;
+        AtomicReference<Node> current = new AtomicReference<>();
+        start(configuration, systemd, node -> {
+            current.set(node);
+            new ProcessEnd(systemd).closeOnSignal(current::get);
+        });
+        OldGeneration.lookAfter(() ->
+                Optional.ofNullable(current.get()).map(Node::busyNanoseconds).orElse(0L));
+        while (true) {
+            current.get().halted().toCompletableFuture().join();
+            current.get().close();
+            Optional<Supplier<Node>> replacement = current.get().replacement();
+            if (replacement.isEmpty()) {
+                return current.get().removed() ? 0 : 1;
+            }
+            // Lets the old member's memory be collected before the new one loads its state.
+            current.set(null);
+            current.set(replacement.get().get());
+            announce(current.get());
+        }
     }
 
     /**
@@ -185,7 +203,7 @@ public final class Main {
         announce(node);
         systemd.ready();
         warmUp.runBeside(node);
-        OldGeneration.lookAfter(node::busyNanoseconds);
+
         BackgroundPreparation.of(configuration).ifPresent(preparation -> preparation.runBeside(node));
         return node;
     }

@@ -1,6 +1,7 @@
 package io.kvorum.server;
 
 import io.kvorum.server.wiring.Node;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,18 +20,21 @@ final class ProcessEnd {
         this.systemd = systemd;
     }
 
-    void closeOnSignal(Node node) {
+    /** @param current gives null while the member is being replaced */
+    void closeOnSignal(Supplier<Node> current) {
         signal.remember();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "kvorum-stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(current.get()), "kvorum-stop"));
     }
 
     private void stop(Node node) {
-        boolean byItself = node.halted().toCompletableFuture().isDone();
+        boolean byItself = node != null && node.halted().toCompletableFuture().isDone();
         if (!byItself) {
             LOG.info("received a signal, shutting down");
         }
         systemd.stopping();
-        node.close();
+        if (node != null) {
+            node.close();
+        }
         if (!byItself) {
             LOG.info("closed the member");
             if (ProcessHandle.current().pid() == 1 || systemd.isAwaited()) {

@@ -84,7 +84,7 @@ final class RollbackDetector {
                     + member.log().termAt(member.log().lastIndex())
                     + ". The data directory was probably restored from an old copy, or the disk lost synced writes."
                     + " Replace the member: remove it from the cluster, add it again, and start it with an empty"
-                    + " data directory");
+                    + " data directory; --auto-rejoin does this automatically");
         }
     }
 }

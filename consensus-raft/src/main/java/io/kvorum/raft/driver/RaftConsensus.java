@@ -13,6 +13,7 @@ import io.kvorum.raft.driver.status.RaftMetrics;
 import io.kvorum.raft.driver.status.RaftStatus;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.Bootstrap;
@@ -152,7 +153,8 @@ public final class RaftConsensus implements Consensus {
     private static ComponentException lostLog() {
         return new ComponentException(
                 "the write-ahead log is empty, but this member is not new: its log was lost or moved. "
-                        + "Restore it, or remove the member from its cluster and add a new one");
+                        + "Restore it, or remove the member from its cluster and add a new one",
+                new DataLossException("the write-ahead log is empty"));
     }
 
     private void begin(

@@ -46,9 +46,16 @@ final class MemberModule extends AbstractModule {
 
     private final Configuration configuration;
     private final OpenResources resources;
+    private final boolean expectsDamage;
 
     /** @param resources gets all that is to be closed */
     MemberModule(Configuration configuration, OpenResources resources) {
+        this(configuration, resources, false);
+    }
+
+    /** @param expectsDamage whether the data directory is opened even without a readable identity */
+    MemberModule(Configuration configuration, OpenResources resources, boolean expectsDamage) {
+        this.expectsDamage = expectsDamage;
         this.configuration = configuration;
         this.resources = resources;
     }
@@ -81,8 +88,8 @@ final class MemberModule extends AbstractModule {
         Optional<Path> log = Optional.of(configuration.get(MemberSettings.WAL_DIR))
                 .filter(text -> !text.isEmpty())
                 .map(Path::of);
-        DataDirectory directory =
-                resources.opened("data directory", DataDirectory.open(Path.of(configuration.dataDirectory()), log));
+        DataDirectory directory = resources.opened(
+                "data directory", DataDirectory.open(Path.of(configuration.dataDirectory()), log, expectsDamage));
         directory.warnings().forEach(LOG::warn);
         return directory;
     }

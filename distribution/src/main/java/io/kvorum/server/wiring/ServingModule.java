@@ -7,13 +7,17 @@ import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.bootstrap.NameService;
+import io.kvorum.server.bootstrap.Rejoin;
 import io.kvorum.server.clients.ClientPort;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.interception.Interceptors;
+import io.kvorum.server.peers.PeerAdmission;
 import io.kvorum.server.peers.PeerInquiry;
 import io.kvorum.server.peers.PeerPortHold;
+import io.kvorum.server.peers.Removal;
+import io.kvorum.server.peers.RemovedMemberException;
 import io.kvorum.server.runtime.ClientMemory;
 import io.kvorum.server.runtime.JvmMetrics;
 import io.kvorum.server.runtime.OpenResources;
@@ -27,10 +31,17 @@ import java.nio.file.Path;
 final class ServingModule extends AbstractModule {
     private final NameService names;
     private final Clock clock;
+    private final Rejoin rejoin;
 
-    ServingModule(NameService names, Clock clock) {
+    ServingModule(NameService names, Clock clock, Rejoin rejoin) {
+        this.rejoin = rejoin;
         this.names = names;
         this.clock = clock;
+    }
+
+    @Provides
+    Rejoin rejoin() {
+        return rejoin;
     }
 
     @Provides
@@ -82,9 +93,13 @@ final class ServingModule extends AbstractModule {
 
     @Provides
     @Singleton
-    Birth birth(Configuration configuration, DataDirectory directory) {
+    Birth birth(Configuration configuration, DataDirectory directory, PeerPortHold ports) {
         try (PeerInquiry inquiry = new PeerInquiry(configuration, directory.root())) {
-            return Birth.of(configuration, directory, names, inquiry);
+            return rejoin.birth(directory, names, inquiry, new PeerAdmission(configuration, ports))
+                    .orElseThrow(() -> {
+                        Removal.log();
+                        return new RemovedMemberException();
+                    });
         }
     }
 }

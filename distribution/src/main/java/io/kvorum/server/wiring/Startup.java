@@ -4,6 +4,7 @@ import com.google.inject.Injector;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
 import io.kvorum.server.bootstrap.Birth;
+import io.kvorum.server.bootstrap.Rejoin;
 import io.kvorum.server.clients.ClientPort;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Release;
@@ -28,6 +29,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -64,6 +66,7 @@ final class Startup {
                 new Step("reserve the peer ports", () -> get(PeerPortHold.class)),
                 new Step("determine the member's identity", () -> get(NodeIdentity.class)),
                 new Step("load the state", () -> get(Engine.class)),
+                new Step("forget a volatile identity", this::forgetVolatileIdentity),
                 new Step(
                         "add the authenticators",
                         () -> get(Engine.class)
@@ -73,8 +76,9 @@ final class Startup {
                 // Consensus has registered its channels by now, so no peer message is lost.
                 new Step("listen for peers", this::listenForPeers),
                 new Step("serve health and metrics", () -> get(ClientPort.class).beginMonitoring(get(Services.class))),
-                new Step("wait until ready", this::awaitReady),
+                new Step("wait until ready", () -> await(get(Engine.class).ready())),
                 new Step("record the start", this::recordStart),
+                new Step("wait for the promotion", () -> await(get(Engine.class).promoted())),
                 new Step("warm up", this::warmUpAfterRestart),
                 new Step("serve clients", this::serveClients));
     }
@@ -117,9 +121,15 @@ final class Startup {
         }
     }
 
-    private void awaitReady() {
+    private void forgetVolatileIdentity() {
+        if (!get(StorageBackend.class).limits().durable()) {
+            get(Rejoin.class).onVolatileStorage(get(DataDirectory.class));
+        }
+    }
+
+    private void await(CompletionStage<Void> stage) {
         CompletableFuture<Void> ready = new CompletableFuture<>();
-        get(Engine.class).ready().whenComplete((ignored, failure) -> {
+        stage.whenComplete((ignored, failure) -> {
             if (failure == null) {
                 ready.complete(null);
             } else {
@@ -128,6 +138,10 @@ final class Startup {
         });
         get(ThreadedNodeRuntime.class).halted().thenAccept(halt -> {
             if (!Removal.isReasonOf(halt)) {
+                // After startup, the node handles a halt.
+                if (!ready.isDone()) {
+                    halt.cause().ifPresent(cause -> get(Rejoin.class).markIfLost(cause, get(DataDirectory.class)));
+                }
                 ready.completeExceptionally(
                         new IllegalStateException(halt.reason(), halt.cause().orElse(null)));
             } else if (ready.completeExceptionally(new RemovedMemberException())) {

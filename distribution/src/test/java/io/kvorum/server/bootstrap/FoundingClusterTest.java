@@ -167,7 +167,8 @@ final class FoundingClusterTest {
         MemberId own = found(flags).ownId();
         FixedAnswers answers = new FixedAnswers().at(TWO, Clusters.of(Clusters.started(own, "default", ONE)));
         assertThatThrownBy(() -> new FirstStart(Settings.of(flags), NAMES, answers).found())
-                .hasMessage("member " + own + " has already been bootstrapped");
+                .hasMessageStartingWith("member " + own + " has already been bootstrapped;")
+                .hasMessageContaining("--auto-rejoin");
         assertThat(answers.asked()).containsExactly(TWO);
         FixedAnswers notStarted = new FixedAnswers().at(TWO, Clusters.of(Clusters.added(own, ONE)));
         assertThat(new FirstStart(Settings.of(flags), NAMES, notStarted).found().ownId())
@@ -187,7 +188,7 @@ final class FoundingClusterTest {
                 .at(TWO, Clusters.of(Clusters.added(own, ONE)))
                 .at(three, Clusters.of(Clusters.started(own, "default", ONE)));
         assertThatThrownBy(() -> new FirstStart(Settings.of(flags), NAMES, answers).found())
-                .hasMessage("member " + own + " has already been bootstrapped");
+                .hasMessageStartingWith("member " + own + " has already been bootstrapped;");
     }
 
     @Test

@@ -104,7 +104,7 @@ final class JoinedClusterTest {
     void aMemberThatLostItsDataDoesNotJoinUnderItsOldId() {
         RunningCluster cluster = Clusters.of(N1, N2, Clusters.started(OWN, "n3", THREE));
         assertThatThrownBy(() -> join(new FixedAnswers().at(ONE, cluster), listed()))
-                .hasMessage("member 3 has already been bootstrapped");
+                .hasMessageStartingWith("member 3 has already been bootstrapped;");
     }
 
     @Test

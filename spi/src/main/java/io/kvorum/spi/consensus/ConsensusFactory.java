@@ -31,6 +31,16 @@ public interface ConsensusFactory extends ComponentFactory<Consensus, ConsensusC
     }
 
     /**
+     * Whether {@code --auto-rejoin} and {@code --join} may be used. The algorithm must add a learner that is not running yet, accept two
+     * members with the same peer URLs, and report the progress and last contact of each member in {@link ConsensusStatus#peers}.
+     *
+     * @since 1.4
+     */
+    default boolean supportsAutomaticJoin() {
+        return false;
+    }
+
+    /**
      * Supplies the identity of a new member, for an algorithm that keeps its cluster in an external system (CON-14). The server calls
      * it before {@link #create}, unless the data directory has completed a first start or the settings list the founders of a new
      * cluster. The member then starts with {@link Bootstrap.Join}. Starting thread; may block.

@@ -7,6 +7,7 @@ import io.kvorum.raft.core.log.TermRuns;
 import io.kvorum.raft.core.message.MessageRules;
 import io.kvorum.raft.driver.codec.SnapshotMetaCodec;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.SnapshotMeta;
@@ -190,7 +191,8 @@ public final class LogReplay implements RecordVisitor {
                     "the storage has applied up to entry " + applied.index() + ", but the log holds entries "
                             + (index.baseIndex() + 1) + " to " + index.lastIndex()
                             + ": log and data do not belong together, or one of them was lost;"
-                            + " replace the member, restore a backup, or recover the data with kvorumutl salvage");
+                            + " replace the member, restore a backup, or recover the data with kvorumutl salvage",
+                    new DataLossException("the log does not match the storage"));
         }
         if (index.terms().lastTerm() > MessageRules.NUMBER_MAX) {
             throw new ComponentException(
@@ -214,7 +216,8 @@ public final class LogReplay implements RecordVisitor {
                     "the storage last applied entry " + applied.index() + " of term " + applied.term()
                             + ", but in the log that entry has term " + term
                             + ": log and data do not belong together;"
-                            + " replace the member, restore a backup, or recover the data with kvorumutl salvage");
+                            + " replace the member, restore a backup, or recover the data with kvorumutl salvage",
+                    new DataLossException("the log does not match the storage"));
         }
         if (hardState.commit() > index.lastIndex()) {
             throw new WalCorruptionException(

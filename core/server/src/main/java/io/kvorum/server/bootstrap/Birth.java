@@ -134,7 +134,7 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
                 new Bootstrap.New(founded.membership()));
     }
 
-    private static Birth firstTime(
+    static Birth firstTime(
             Configuration configuration, DataDirectory directory, long clusterId, MemberId ownId, Bootstrap bootstrap) {
         ChosenParts parts = configuration.parts();
         NodeIdentity identity = new NodeIdentity(
@@ -186,6 +186,11 @@ public record Birth(NodeIdentity identity, Bootstrap bootstrap) {
 
     private static String nameOfLog(ChosenParts parts) {
         return parts.wal().map(Part::name).orElse(NodeIdentity.NO_LOG);
+    }
+
+    static void requireSameParts(Configuration configuration, DataDirectory directory) {
+        known(directory, configuration.parts())
+                .ifPresent(known -> requireSameParts(known, configuration.parts(), directory));
     }
 
     private static void requireSameParts(NodeIdentity known, ChosenParts parts, DataDirectory directory) {

@@ -106,7 +106,7 @@ final class FirstStart {
         }
     }
 
-    private InitialCluster listed() {
+    InitialCluster listed() {
         String domain = configuration.get(ClusterSettings.DISCOVERY_SRV);
         if (!domain.isEmpty()) {
             return new ServiceRecords(names, name, advertised)
@@ -153,7 +153,9 @@ final class FirstStart {
     /** A member that lost its data may have voted with them: with none it could vote a second time (C62). */
     private static void refuseSecondLife(MemberId ownId, RunningCluster running) {
         if (running.find(ownId).filter(KnownMember::started).isPresent()) {
-            throw new ComponentException("member " + ownId + " has already been bootstrapped");
+            throw new ComponentException(
+                    "member " + ownId
+                            + " has already been bootstrapped; restore its data directory, or start it with --auto-rejoin to have it replaced");
         }
         // It would begin, write a directory, and be sent away a second later. Its id comes from its addresses, so this
         // is one that was

@@ -64,6 +64,7 @@ final class ConfigurationReader {
                     new RoomForRequests(values.get(MemberSettings.MAX_REQUEST_BYTES), given, effective, findings);
             chosen.forEach(part -> readPart(part, room, partConfigs));
             refuseSettingsOfOtherParts(chosen);
+            new JoinOptions(values, parts.get()).check(findings);
         }
         new ConfigurationRules(values, given, findings).check();
         if (findings.problems().isEmpty()) {

@@ -3,6 +3,7 @@ package io.kvorum.server.directory;
 import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.DataLossException;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An open data directory: it exists, it is ours, and nobody else uses it until {@link #close}. One thread; the identity may
@@ -51,19 +53,33 @@ public final class DataDirectory implements AutoCloseable {
      * @throws ComponentException if it cannot be used: no access (C67), in use, another program's, or damaged
      */
     public static DataDirectory open(Path directory, Optional<Path> walDirectory) {
+        return open(directory, walDirectory, false);
+    }
+
+    /**
+     * The same for a member that may be about to be replaced.
+     *
+     * @param damaged whether to accept a missing or damaged identity file
+     */
+    public static DataDirectory open(Path directory, Optional<Path> walDirectory, boolean damaged) {
         DirectoryLock lock = null;
         try {
             OwnerOnly.createDirectories(directory);
             MemberPlaces places = MemberPlaces.in(directory);
             boolean moves = FormerLayout.identityAt(directory).isPresent();
-            if (!moves && !Files.exists(places.identity())) {
+            boolean interrupted = Files.exists(places.moving());
+            if (!moves && !damaged && !interrupted && !Files.exists(places.identity())) {
                 refuseOthersData(directory, places);
             }
             OwnerOnly.createDirectories(places.member());
             lock = DirectoryLock.take(directory, places.lock());
             walDirectory.ifPresent(DataDirectory::prepareWalDirectory);
             DataDirectory opened = new DataDirectory(directory, walDirectory, lock);
-            opened.read(moves);
+            opened.read(moves, damaged || interrupted);
+            if (Files.exists(places.moving())) {
+                opened.quarantine().finish();
+                opened.identity = Optional.empty();
+            }
             return opened;
         } catch (IOException failure) {
             giveBack(lock);
@@ -100,14 +116,16 @@ public final class DataDirectory implements AutoCloseable {
                     + " (etcdctl snapshot save) and restore it into a new directory (kvorum restore FILE)");
         }
         if (FormerLayout.hasLostIdentity(directory) || MemberPlaces.holdsFiles(places.of("storage"))) {
-            throw new ComponentException(directory + " contains member data, but its file " + MemberPlaces.IDENTITY
-                    + " is missing. Restore that file, choose another directory with --data-dir, or recover the data with"
-                    + " 'kvorumutl salvage " + directory + " --output=NEW_DIR'");
+            throw new ComponentException(
+                    directory + " contains member data, but its file " + MemberPlaces.IDENTITY
+                            + " is missing. Restore that file, choose another directory with --data-dir, or recover the data with"
+                            + " 'kvorumutl salvage " + directory + " --output=NEW_DIR'",
+                    new DataLossException("the identity file is missing"));
         }
     }
 
     /** @param moves whether an earlier release has its data there, and may be at work */
-    private void read(boolean moves) throws IOException {
+    private void read(boolean moves, boolean damaged) throws IOException {
         DirectoryLock formerLock = moves ? DirectoryLock.take(directory, directory.resolve(MemberPlaces.LOCK)) : null;
         try {
             // Once more: it may have been moved, or changed, before it was locked.
@@ -118,9 +136,16 @@ public final class DataDirectory implements AutoCloseable {
             giveBack(formerLock);
         }
         if (Files.exists(places.identity())) {
-            String text = Files.readString(places.identity());
-            identity = Optional.of(NodeIdentity.decode(text, places.identity().toString()));
-            leaveTraces();
+            String text = new String(Files.readAllBytes(places.identity()), StandardCharsets.UTF_8);
+            try {
+                identity =
+                        Optional.of(NodeIdentity.decode(text, places.identity().toString()));
+                leaveTraces();
+            } catch (ComponentException unreadable) {
+                if (!damaged) {
+                    throw unreadable;
+                }
+            }
         }
     }
 
@@ -181,6 +206,91 @@ public final class DataDirectory implements AutoCloseable {
             throw new ComponentException("a snapshot restore was interrupted in " + directory
                     + ", so the data is incomplete. Delete " + places.member() + " and run kvorum restore again");
         }
+    }
+
+    /** Deletes the file, so that the next start finds no identity. This process keeps using it. */
+    public void deleteIdentityFile() {
+        delete(places.identity());
+    }
+
+    /** Durably records why the data must not be used again. */
+    public void markLost(String reason) {
+        try {
+            OwnerOnly.replace(places.lost(), reason.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException failure) {
+            throw inaccessible(directory, failure);
+        }
+    }
+
+    /** The reason given to {@link #markLost}. */
+    public Optional<String> lostMark() {
+        try {
+            return Files.exists(places.lost())
+                    ? Optional.of(new String(Files.readAllBytes(places.lost()), StandardCharsets.UTF_8))
+                    : Optional.empty();
+        } catch (IOException failure) {
+            throw inaccessible(directory, failure);
+        }
+    }
+
+    public void clearLostMark() {
+        delete(places.lost());
+    }
+
+    private void delete(Path file) {
+        try {
+            if (Files.deleteIfExists(file)) {
+                OwnerOnly.syncDirectory(places.member());
+            }
+        } catch (IOException failure) {
+            throw inaccessible(directory, failure);
+        }
+    }
+
+    /** Whether the log or the storage has files. */
+    public boolean holdsData() {
+        try {
+            return !quarantine().dataIn(placeOf("wal")).isEmpty() || !isEmpty("storage");
+        } catch (IOException failure) {
+            throw inaccessible(directory, failure);
+        }
+    }
+
+    /**
+     * Checks that replacing the member can solve its problem.
+     *
+     * @throws ComponentException if {@code --wal-dir} seems to be wrong, or the disk cannot hold a second copy of the data
+     */
+    public void requireReplaceable() {
+        try {
+            if (MemberPlaces.holdsFiles(places.of("wal")) && !Files.isSameFile(of("wal"), places.of("wal"))) {
+                throw new ComponentException(
+                        "cannot start with --wal-dir=" + placeOf("wal") + ", and " + places.of("wal")
+                                + " contains a log too; remove the flag, or delete the log that is obsolete");
+            }
+            quarantine().requireSpaceForCopy(placeOf("storage"));
+        } catch (IOException failure) {
+            throw inaccessible(directory, failure);
+        }
+    }
+
+    /** Leaves the directory without an identity and without data. Nothing is deleted; returns where the data is now. */
+    public synchronized Path moveDataAside() {
+        try {
+            Path target = quarantine().move();
+            identity = Optional.empty();
+            return target;
+        } catch (IOException failure) {
+            throw inaccessible(directory, failure);
+        }
+    }
+
+    private Quarantine quarantine() {
+        List<Path> elsewhere = Stream.of("wal", "storage")
+                .filter(part -> !placeOf(part).equals(places.of(part)))
+                .map(this::placeOf)
+                .toList();
+        return new Quarantine(directory, places, elsewhere);
     }
 
     /** Keeps which release has read everything here and serves; for the one that cannot, some day. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 record MemberPlaces(Path member) {
     static final String IDENTITY = "kvorum.identity";
     static final String LOCK = "kvorum.lock";
+    static final String MOVING = "kvorum.moving";
 
     static MemberPlaces in(Path dataDirectory) {
         return new MemberPlaces(dataDirectory.resolve("member"));
@@ -30,6 +31,16 @@ record MemberPlaces(Path member) {
     /** There from before the first row of a snapshot is restored until the member has all of them in its storage and log. */
     Path restoring() {
         return member.resolve("kvorum.restoring");
+    }
+
+    /** Says why the data must not be used again. */
+    Path lost() {
+        return member.resolve("kvorum.lost");
+    }
+
+    /** Exists while the data is being moved aside, and names the target. */
+    Path moving() {
+        return member.resolve(MOVING);
     }
 
     /** Names the release that served here last. */
@@ -68,7 +79,7 @@ record MemberPlaces(Path member) {
     }
 
     /** File systems, and who mounts or keeps them, leave such names: lost+found, .snapshot, .nfs0001, .gitkeep. */
-    private static boolean isOfTheVolume(String name) {
+    static boolean isOfTheVolume(String name) {
         return name.equals("lost+found") || name.startsWith(".");
     }
 }

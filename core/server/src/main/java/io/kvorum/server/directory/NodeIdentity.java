@@ -1,6 +1,7 @@
 package io.kvorum.server.directory;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.NewerDataException;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,8 @@ public record NodeIdentity(
         if (end < 0 || !checksum(text.substring(0, end)).equals(values.get("checksum"))) {
             throw new ComponentException(
                     place
-                            + " is damaged: its checksum is wrong. Restore that file, or recover the data with 'kvorumutl salvage DATA_DIR --output=NEW_DIR'");
+                            + " is damaged: its checksum is wrong. Restore that file, or recover the data with 'kvorumutl salvage DATA_DIR --output=NEW_DIR'",
+                    new DataLossException(place + " is damaged"));
         }
         return new NodeIdentity(
                 Long.parseUnsignedLong(values.get("cluster-id"), 16),

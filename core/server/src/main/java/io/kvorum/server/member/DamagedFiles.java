@@ -1,5 +1,6 @@
 package io.kvorum.server.member;
 
+import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.wal.WalCorruptionException;
 import java.util.Optional;
@@ -7,7 +8,7 @@ import java.util.Optional;
 /** What the operator is told when log or storage found damage, whichever part it is and wherever it was met. */
 final class DamagedFiles {
     static final String REMEDY =
-            "; replace this member with a new one that has an empty data directory. If it is the only member, restore a backup,"
+            "; replace this member with a new one that has an empty data directory, or start it with --auto-rejoin. If it is the only member, restore a backup,"
                     + " or recover the readable data with 'kvorumutl salvage DATA_DIR --output=NEW_DIR'";
 
     private DamagedFiles() {}
@@ -17,6 +18,9 @@ final class DamagedFiles {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof StorageCorruptionException || cause instanceof WalCorruptionException) {
                 return Optional.of(cause.getMessage() + REMEDY);
+            }
+            if (cause instanceof DataLossException) {
+                return Optional.of(cause.getMessage());
             }
         }
         return Optional.empty();

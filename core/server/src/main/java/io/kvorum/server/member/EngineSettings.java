@@ -12,6 +12,7 @@ import io.kvorum.engine.config.TokenScheme;
 import io.kvorum.engine.config.Upkeep;
 import io.kvorum.server.config.AutoCompaction;
 import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.JoinOptions;
 import io.kvorum.server.config.Release;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.FeatureGate;
@@ -64,7 +65,8 @@ public final class EngineSettings {
                         retention(configuration)),
                 new Reconfiguration(
                         configuration.get(ClusterSettings.STRICT_RECONFIG_CHECK),
-                        configuration.get(TuningSettings.MAX_LEARNERS).intValue()),
+                        configuration.get(TuningSettings.MAX_LEARNERS).intValue(),
+                        JoinOptions.of(configuration).policy()),
                 authentication(configuration),
                 upkeep(configuration));
     }

@@ -48,14 +48,27 @@ public record PeerParts(Configuration configuration, Part part) {
 
     /** For somebody who asks before it knows its cluster; it listens nowhere and need not be started. */
     PeerTransport createForStranger(NodeRuntime runtime) {
+        return createForStranger(runtime, List.of(), Optional.empty());
+    }
+
+    /** For a non-member that listens on the peer port, so that the leader and the other founders can call it. */
+    PeerTransport createForApplicant(NodeRuntime runtime) {
+        return createForStranger(
+                runtime,
+                configuration.get(MemberSettings.LISTEN_PEER_URLS).urls(),
+                identities().peerPort());
+    }
+
+    private PeerTransport createForStranger(
+            NodeRuntime runtime, List<String> listenUrls, Optional<TlsIdentity> serverIdentity) {
         return create(new Context(
                 runtime,
                 STRANGER,
                 NO_CLUSTER,
                 configuration.parts().consensus().name(),
+                listenUrls,
                 List.of(),
-                List.of(),
-                Optional.empty(),
+                serverIdentity,
                 Optional.of(identities().towardsPeers()),
                 SourceAddresses.of(configuration),
                 new RefusedByPeers(runtime)));

@@ -63,7 +63,7 @@ public final class SettingCatalog {
     /** Whether the setting comes from etcd, so that a file gives its durations as whole nanoseconds only (C5). */
     public boolean isOfEtcd(String name) {
         return table.find(name)
-                .filter(setting -> setting.group() != SettingGroup.PARTS)
+                .filter(setting -> setting.group() != SettingGroup.PARTS && setting.group() != SettingGroup.JOINING)
                 .isPresent();
     }
 

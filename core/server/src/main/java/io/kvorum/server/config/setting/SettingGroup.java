@@ -5,6 +5,7 @@ public enum SettingGroup {
     PARTS("Plug-ins and resources"),
     MEMBER("Member"),
     CLUSTERING("Clustering"),
+    JOINING("Joining and rejoining"),
     SECURITY("Security"),
     AUTH("Auth"),
     LOGGING("Monitoring and logging"),

@@ -51,6 +51,7 @@ public final class SettingTable {
                 PartSettings.all(),
                 MemberSettings.all(),
                 ClusterSettings.all(),
+                JoinSettings.all(),
                 SecuritySettings.all(),
                 UserSettings.all(),
                 LogSettings.all(),

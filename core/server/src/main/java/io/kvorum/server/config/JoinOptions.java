@@ -1,0 +1,123 @@
+package io.kvorum.server.config;
+
+import io.kvorum.engine.config.JoinPolicy;
+import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.server.config.Configuration.ChosenParts;
+import io.kvorum.server.config.setting.ClusterSettings;
+import io.kvorum.server.config.setting.JoinSettings;
+import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.TransportSecurity;
+import io.kvorum.server.config.setting.UrlList;
+import io.kvorum.server.config.source.Findings;
+import io.kvorum.server.plugin.Part;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.consensus.ConsensusFactory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Validates and interprets the {@link JoinSettings}. */
+public record JoinOptions(Config values, ChosenParts parts) {
+
+    /** An eavesdropper can test guesses against a signature. */
+    private static final int SECRET_LENGTH_MIN = 16;
+
+    private static final int SECRET_FILE_BYTES_MAX = 4096;
+
+    public static JoinOptions of(Configuration configuration) {
+        return new JoinOptions(configuration.values(), configuration.parts());
+    }
+
+    public boolean autoRejoin() {
+        return values.get(JoinSettings.AUTO_REJOIN) && consensus().supportsAutomaticJoin();
+    }
+
+    /** Empty without {@code --join}. */
+    public List<String> joinUrls() {
+        return consensus().supportsAutomaticJoin()
+                ? values.get(JoinSettings.JOIN).urls()
+                : List.of();
+    }
+
+    /** Whether a member without data consults the other processes before it starts. */
+    public boolean isEnabled() {
+        return autoRejoin() || !joinUrls().isEmpty();
+    }
+
+    /** Reads the secret's file. */
+    public JoinPolicy policy() {
+        boolean peersVerified = !values.get(TransportSecurity.PEERS.authorities())
+                        .isEmpty()
+                && values.get(MemberSettings.LISTEN_PEER_URLS).urls().stream().allMatch(UrlList::isSecure);
+        return new JoinPolicy(
+                autoRejoin(),
+                secret(),
+                peersVerified,
+                values.get(JoinSettings.PROMOTION_DELAY),
+                values.get(JoinSettings.REJOIN_BACKOFF));
+    }
+
+    void check(Findings findings) {
+        try {
+            secret();
+        } catch (ComponentException invalid) {
+            findings.refuse(String.valueOf(invalid.getMessage()));
+        }
+        boolean joins = !values.get(JoinSettings.JOIN).isEmpty();
+        if (!joins && !values.get(JoinSettings.AUTO_REJOIN)) {
+            return;
+        }
+        String selected = "--consensus=" + parts.consensus().name();
+        if (consensus().allowsSecondLife() && !consensus().supportsAutomaticJoin()) {
+            findings.warn("--auto-rejoin and --join have no effect: members with " + selected + " do not need them");
+        } else if (!consensus().supportsAutomaticJoin()) {
+            findings.refuse(selected + " does not support --auto-rejoin and --join; remove them, and add or replace"
+                    + " members with \"kvorumctl member\"");
+        } else if (!values.get(ClusterSettings.DISCOVERY_ENDPOINTS).isEmpty()) {
+            findings.refuse("--auto-rejoin and --join cannot be combined with --discovery-endpoints; use"
+                    + " --initial-cluster or --discovery-srv");
+        } else if (joins && parts.peerTransport().isEmpty()) {
+            findings.refuse("--join needs a peer transport; select one with --peer-transport");
+        }
+    }
+
+    private ConsensusFactory consensus() {
+        Part part = parts.consensus();
+        return (ConsensusFactory) part.factory();
+    }
+
+    private Optional<JoinSecret> secret() {
+        String text = values.get(JoinSettings.JOIN_SECRET);
+        String file = values.get(JoinSettings.JOIN_SECRET_FILE);
+        if (text.isEmpty() && file.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!text.isEmpty() && !file.isEmpty()) {
+            throw new ComponentException("--join-secret and --join-secret-file are both set; remove one of them");
+        }
+        String secret = (file.isEmpty() ? text : read(file)).strip();
+        if (secret.length() < SECRET_LENGTH_MIN) {
+            throw new ComponentException("the secret in --join-secret" + (file.isEmpty() ? "" : "-file")
+                    + " is shorter than " + SECRET_LENGTH_MIN + " characters; use a longer, random one");
+        }
+        return Optional.of(new JoinSecret(secret));
+    }
+
+    private static String read(String file) {
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            byte[] bytes = in.readNBytes(SECRET_FILE_BYTES_MAX + 1);
+            if (bytes.length > SECRET_FILE_BYTES_MAX) {
+                throw new IOException("it is larger than " + SECRET_FILE_BYTES_MAX + " bytes");
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+        } catch (IOException | InvalidPathException failure) {
+            throw new ComponentException("cannot read --join-secret-file=" + file + ": " + failure, failure);
+        }
+    }
+}

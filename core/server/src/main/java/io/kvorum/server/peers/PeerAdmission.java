@@ -1,0 +1,43 @@
+package io.kvorum.server.peers;
+
+import io.kvorum.engine.join.Applicant;
+import io.kvorum.engine.join.Application;
+import io.kvorum.engine.join.Decision;
+import io.kvorum.server.bootstrap.Admission;
+import io.kvorum.server.config.Configuration;
+import io.kvorum.server.member.Contexts;
+import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.peer.PeerTransport;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** Runs the applicant with the selected peer transport, on threads of its own. */
+public record PeerAdmission(Configuration configuration, PeerPortHold ports) implements Admission {
+
+    @Override
+    public Decision decide(Application application, Runnable recordAgreement) {
+        PeerParts parts = PeerParts.of(configuration).orElseThrow();
+        try (OpenResources resources = new OpenResources()) {
+            ThreadedNodeRuntime runtime = resources.opened(
+                    "applicant runtime", new ThreadedNodeRuntime(Path.of(configuration.dataDirectory()), 1));
+            PeerTransport transport = resources.opened("applicant transport", parts.createForApplicant(runtime));
+            resources.opened("applicant lanes", runtime::settle);
+            Applicant applicant = new Applicant(application, runtime, transport, recordAgreement);
+            ports.close();
+            parts.part().run(transport::start);
+            CompletableFuture<Decision> decision = applicant.start().toCompletableFuture();
+            runtime.halted()
+                    .thenAccept(halt -> decision.completeExceptionally(new IllegalStateException(
+                            halt.reason(), halt.cause().orElse(null))));
+            return decision.get();
+        } catch (ExecutionException failure) {
+            throw Contexts.asComponentException("the member cannot enter its cluster", failure, configuration);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new ComponentException("interrupted while waiting to enter the cluster", interrupted);
+        }
+    }
+}

@@ -129,6 +129,34 @@ tests:
           - labels: ALERTS{alertname="KvorumWatchersBehind", alertstate="firing", severity="warning", instance="ill"}
             value: 1
 
+  - name: rejoin
+    interval: 1m
+    input_series:
+      - series: kvorum_member_recent_replacements{instance="ill"}
+        values: 2x60
+      - series: kvorum_member_recent_replacements{instance="follower"}
+        values: 2x60
+      - series: kvorum_member_recent_replacements{instance="well"}
+        values: 1x60
+      - series: kvorum_member_joins_in_progress{instance="ill"}
+        values: 1x60
+      - series: kvorum_member_joins_in_progress{instance="well"}
+        values: 0x30 1x29
+      - series: etcd_server_is_leader{instance="ill"}
+        values: 1x60
+      - series: etcd_server_is_leader{instance="follower"}
+        values: 0x60
+      - series: etcd_server_is_leader{instance="well"}
+        values: 1x60
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 35m
+        exp_samples:
+          - labels: ALERTS{alertname="KvorumMemberKeepsFailing", alertstate="firing", severity="warning", instance="ill"}
+            value: 1
+          - labels: ALERTS{alertname="KvorumJoinStalled", alertstate="firing", severity="warning", instance="ill"}
+            value: 1
+
   - name: archive
     interval: 1m
     input_series:

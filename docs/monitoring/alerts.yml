@@ -85,6 +85,27 @@ groups:
             Slow watchers read past events from the storage. Find the clients that do not consume their events fast enough,
             or have them watch fewer keys. A compaction cancels watchers that still need the compacted revisions.
 
+      - alert: KvorumMemberKeepsFailing
+        expr: kvorum_member_recent_replacements >= 2 and on (job, instance) etcd_server_is_leader == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A member in the cluster of {{ $labels.instance }} was replaced {{ $value }} times within an hour.'
+          description: >-
+            The member keeps losing its data, so the leader delays further replacements. The leader's log names the member.
+            Check that its data directory is on a persistent volume, and check its disk.
+
+      - alert: KvorumJoinStalled
+        expr: kvorum_member_joins_in_progress > 0 and on (job, instance) etcd_server_is_leader == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: A joining or rejoining member in the cluster of {{ $labels.instance }} has been a learner for 30 minutes.
+          description: >-
+            It does not count towards the quorum until it has caught up. Find it with kvorumctl member list, and read its log.
+            Remove it if it is gone for good.
+
       - alert: KvorumArchiveLag
         # Only the leader writes the archive. Without the second condition, every member would raise the alert.
         expr: kvorum_exporter_lag_seconds{exporter="archive"} > 30 and on (job, instance) etcd_server_is_leader == 1

@@ -37,7 +37,7 @@ final class EarlierDirectoriesTest {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"083f581", "03758f01", "format-3"})
+    @ValueSource(strings = {"083f581", "03758f01", "format-3", "2152e160", "value-files"})
     void itIsOpenedWhole(String release) throws IOException {
         try (InputStream packed = resource(release + ".zip")) {
             PackedDirectory.unpack(packed, home.resolve("data"));

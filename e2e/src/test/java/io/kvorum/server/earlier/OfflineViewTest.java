@@ -37,7 +37,7 @@ final class OfflineViewTest {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"083f581", "03758f01", "format-3"})
+    @ValueSource(strings = {"083f581", "03758f01", "format-3", "2152e160", "value-files"})
     void aDirectoryIsReadWithoutAChange(String release) throws Exception {
         Path data = home.resolve("data");
         try (InputStream packed = OfflineViewTest.class.getResourceAsStream("/directories/" + release + ".zip")) {

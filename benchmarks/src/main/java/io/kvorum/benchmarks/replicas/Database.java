@@ -1,0 +1,41 @@
+package io.kvorum.benchmarks.replicas;
+
+import io.kvorum.benchmarks.usage.ProcessUsage;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** A PostgreSQL on this machine, reached through {@code psql}. */
+record Database(String address, String name, String user) {
+    /** Totals at one moment. A member runs each statement in a transaction of its own. */
+    record Load(long nanoseconds, long statements, double cpuSeconds) {}
+
+    String jdbcUrl() {
+        return "jdbc:postgresql://" + address + "/" + name + "?user=" + user;
+    }
+
+    Load load() throws IOException, InterruptedException {
+        List<Long> values = run("SELECT xact_commit FROM pg_stat_database WHERE datname = current_database()"
+                        + " UNION ALL SELECT pid FROM pg_stat_activity WHERE application_name = 'kvorum'"
+                        + " OR backend_type IN ('walwriter', 'checkpointer', 'background writer')")
+                .lines()
+                .map(Long::valueOf)
+                .toList();
+        double cpuSeconds =
+                values.stream().skip(1).mapToDouble(ProcessUsage::cpuSeconds).sum();
+        return new Load(System.nanoTime(), values.get(0), cpuSeconds);
+    }
+
+    String run(String sql) throws IOException, InterruptedException {
+        Process psql = new ProcessBuilder(
+                        "psql", "-XAtqw", "-c", sql, "postgresql://" + user + "@" + address + "/" + name)
+                .redirectError(Redirect.INHERIT)
+                .start();
+        String output = new String(psql.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (psql.waitFor() != 0) {
+            throw new IOException("psql failed on the database " + name + " at " + address);
+        }
+        return output;
+    }
+}

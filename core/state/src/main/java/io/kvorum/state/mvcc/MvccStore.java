@@ -12,6 +12,7 @@ import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.mvcc.index.FoundRevision;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.KeyIndex;
+import io.kvorum.state.mvcc.index.PagedSelections;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.KeyInterval;
@@ -55,7 +56,7 @@ public final class MvccStore implements History {
     private final Compaction compaction;
     private final KeyHasher hasher;
     private final HistoryReader historyReader;
-    private final PagedSelections pages = new PagedSelections(this);
+    private final PagedSelections pages = new PagedSelections(index);
 
     private volatile long published = FIRST_REVISION;
     private volatile long publishedCompactRevision = NEVER_COMPACTED;
@@ -357,10 +358,6 @@ public final class MvccStore implements History {
         return rowReader;
     }
 
-    PagedSelections pages() {
-        return pages;
-    }
-
     PendingRows pending() {
         return pending;
     }
@@ -416,6 +413,12 @@ public final class MvccStore implements History {
             index.ascend(interval.from(), interval.to(), selection::ascending);
         }
         return selection.isAborted() ? null : selection;
+    }
+
+    /** Finds the first pairs of an interval at a published revision, and counts all of them. */
+    Selection page(KeyInterval interval, long revision, long limit, long since) {
+        metrics.search();
+        return pages.select(interval, revision, limit, since);
     }
 
     /** Finds the first pairs of an interval. */

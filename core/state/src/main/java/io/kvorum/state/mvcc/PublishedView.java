@@ -44,7 +44,7 @@ final class PublishedView implements ReadView {
     public Selection select(KeyInterval interval, long atRevision, boolean descending, long limit) {
         long at = MvccStore.checkedRevision(atRevision, revision, compactRevision());
         if (!descending && limit < Long.MAX_VALUE && !interval.isSingle() && !interval.isEmpty()) {
-            return store.readable(at, since, () -> store.pages().select(interval, at, limit, since));
+            return store.readable(at, since, () -> store.page(interval, at, limit, since));
         }
         return store.readable(
                 at,

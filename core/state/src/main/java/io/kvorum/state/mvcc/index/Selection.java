@@ -102,7 +102,7 @@ public final class Selection {
      * @param total keys in an interval with the same end and an earlier start
      * @param skipped has counted the keys between the two starts
      */
-    public void deriveCount(long total, Selection skipped) {
+    void deriveCount(long total, Selection skipped) {
         count = total - skipped.count;
         leavesSeen += skipped.leavesSeen;
     }

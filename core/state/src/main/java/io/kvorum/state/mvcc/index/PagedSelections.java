@@ -1,7 +1,5 @@
-package io.kvorum.state.mvcc;
+package io.kvorum.state.mvcc.index;
 
-import io.kvorum.state.mvcc.index.KeyIndex;
-import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -12,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * never changes, so it is derived from that of an earlier page by subtracting the keys in between. The pages in between may have been
  * served by other members. Any thread.
  */
-final class PagedSelections {
+public final class PagedSelections {
     /** Lists in progress that are remembered; the least recently continued one is dropped. */
     private static final int LISTS_MAX = 64;
 
@@ -30,11 +28,11 @@ final class PagedSelections {
         }
     }
 
-    private final MvccStore store;
+    private final KeyIndex index;
     private final ArrayDeque<Count> counts = new ArrayDeque<>();
 
-    PagedSelections(MvccStore store) {
-        this.store = store;
+    public PagedSelections(KeyIndex index) {
+        this.index = index;
     }
 
     /**
@@ -43,16 +41,15 @@ final class PagedSelections {
      *
      * @param epoch the reader's epoch
      */
-    Selection select(KeyInterval page, long revision, long limit, long epoch) {
+    public Selection select(KeyInterval page, long revision, long limit, long epoch) {
         Count earlier = takeNearest(page, revision, epoch);
         Selection selection;
         if (earlier == null) {
             selection = new Selection(revision, limit, Integer.MAX_VALUE);
-            store.index().ascend(page.from(), page.to(), selection::ascending);
+            index.ascend(page.from(), page.to(), selection::ascending);
         } else {
             selection = continueAfter(earlier, page, limit);
         }
-        store.metrics().search();
         int keyBytes = page.from().length + (page.to() == null ? 0 : page.to().length);
         if (selection.count() - selection.size() >= KEYS_MIN && keyBytes <= KEY_BYTES_MAX) {
             remember(new Count(page, revision, epoch, selection.count()));
@@ -61,7 +58,6 @@ final class PagedSelections {
     }
 
     private Selection continueAfter(Count earlier, KeyInterval page, long limit) {
-        KeyIndex index = store.index();
         Selection skipped = new Selection(earlier.revision, 0, Integer.MAX_VALUE);
         index.ascend(earlier.interval.from(), page.from(), skipped::ascending);
         Selection selection = new Selection(earlier.revision, limit, Integer.MAX_VALUE);

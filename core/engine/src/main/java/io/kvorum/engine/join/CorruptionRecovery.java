@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * With {@code --auto-rejoin}: stops a member that the CORRUPT alarm names, so that it is replaced, and lets the leader clear the alarm of
- * a removed member once the hashes agree. Runs on the apply lane.
+ * a removed member, or of the whole cluster, once the hashes agree. Runs on the apply lane.
  */
 public final class CorruptionRecovery {
 
@@ -28,6 +28,9 @@ public final class CorruptionRecovery {
 
     /** A comparison reads all data on every member. */
     private static final Duration INTERVAL_AFTER_DISAGREEMENT = Duration.ofSeconds(10);
+
+    /** The member ID of an alarm that names no member. */
+    private static final long WHOLE_CLUSTER = 0;
 
     private final JoinContext context;
     private final KnownLeader leader;
@@ -70,18 +73,32 @@ public final class CorruptionRecovery {
                 view.removed().stream().filter(view::isCorrupt).toList();
         boolean learnerCatchesUp = view.members().stream()
                 .anyMatch(member -> JoinIds.awaitsPromotion(member) && isConnected(JoinIds.idOf(member)));
-        if (replaced.isEmpty() || !leader.isSelf() || learnerCatchesUp) {
+        if (replaced.isEmpty() && !hasUnattributedAlarm(view) || !leader.isSelf() || learnerCatchesUp) {
             checkAfter(INTERVAL);
             return;
         }
         checks.agreeing(members -> {
             // A replacement that has not started yet has no hash, and gets a copy of the data that was compared.
-            boolean agreed = isMajority(context.cluster().view(), members);
+            ClusterView now = context.cluster().view();
+            boolean agreed = isMajority(now, members);
             if (agreed) {
-                replaced.forEach(this::clearAlarm);
+                replaced.forEach(id -> clearAlarm(id.value(), "the removed member " + id));
+            }
+            if (hasUnattributedAlarm(now)) {
+                // Any voter that did not respond may be the corrupt one.
+                agreed = now.voters().stream().map(JoinIds::idOf).allMatch(members::contains);
+                if (agreed) {
+                    clearAlarm(WHOLE_CLUSTER, "the cluster");
+                }
             }
             checkAfter(agreed ? INTERVAL : INTERVAL_AFTER_DISAGREEMENT);
         });
+    }
+
+    /** It is raised when hashes differ while too few members respond to tell which is wrong. */
+    private static boolean hasUnattributedAlarm(ClusterView view) {
+        return view.alarms().stream()
+                .anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT && alarm.getMemberID() == WHOLE_CLUSTER);
     }
 
     /** Otherwise stopping would only cost the cluster its quorum. */
@@ -105,13 +122,13 @@ public final class CorruptionRecovery {
                 > view.voters().size() / 2;
     }
 
-    private void clearAlarm(MemberId id) {
-        LOG.info("the members' hashes agree; clearing the CORRUPT alarm of the removed member {}", id);
+    private void clearAlarm(long memberId, String subject) {
+        LOG.info("the members' hashes agree; clearing the CORRUPT alarm of {}", subject);
         proposals.proposeInternal(
                 Operations.ALARM,
                 AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setMemberID(id.value())
+                        .setMemberID(memberId)
                         .setAlarm(AlarmType.CORRUPT)
                         .build(),
                 0);

@@ -1,5 +1,6 @@
 package io.kvorum.simulation;
 
+import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.simulation.history.TrueChange;
 import io.kvorum.simulation.invariant.Recorder;
 import io.kvorum.simulation.invariant.Violations;
@@ -59,6 +60,9 @@ public final class ClusterRun {
     private final FaultPlan plan;
     private final Population population;
     private final SimulatedOperator operator;
+    private final JoinPolicy joinPolicy;
+    /** Null unless the settings ask for it. */
+    private final SelfHealing healing;
 
     /** A cluster under the faults that the seed draws. */
     public ClusterRun(long seed, SimulationSettings settings) {
@@ -74,6 +78,7 @@ public final class ClusterRun {
         trace = new Trace(simulation);
         violations = new Violations(trace::say);
         recorder = new Recorder(simulation::nanoseconds, violations, new CountedEvents());
+        joinPolicy = SelfHealing.drawPolicy(simulation.random("join policy"));
         List<Member> founders = new ArrayList<>();
         for (int i = 1; i <= settings.members(); i++) {
             founders.add(SimulatedNode.founder(new MemberId(i)));
@@ -99,11 +104,21 @@ public final class ClusterRun {
                 faults::startIfDown,
                 coverage,
                 trace);
+        healing = settings.selfHealing() ? enableHealing(new Membership(founders, List.of())) : null;
         simulation.observeTasks((life, lane) -> {
             if (LEADERSHIP_LANES.contains(lane)) {
                 look(life);
             }
         });
+    }
+
+    private SelfHealing enableHealing(Membership founders) {
+        World world = new World(
+                simulation, network, fleet, faults, population.users().root(), recorder, violations, coverage, trace);
+        SelfHealing scenario =
+                new SelfHealing(world, joinPolicy, founders, settings.partsOf(0).peers(), this::add);
+        faults.enableHealing(scenario, population::hurry);
+        return scenario;
     }
 
     /** Neighbouring seeds give worlds that have nothing in common. */
@@ -142,6 +157,9 @@ public final class ClusterRun {
     private SimulatedNode add(Member member, Bootstrap bootstrap) {
         Parts parts = shared.connect(settings.partsOf(fleet.nodes().size()));
         SimulatedNode node = new SimulatedNode(simulation, network, parts, member, bootstrap, new Seams());
+        if (settings.selfHealing()) {
+            node.setJoinPolicy(joinPolicy);
+        }
         fleet.add(node);
         return node;
     }
@@ -149,6 +167,9 @@ public final class ClusterRun {
     private FaultPlan drawPlan() {
         if (settings.faultPause().isZero()) {
             return new FaultPlan(List.of());
+        }
+        if (settings.selfHealing()) {
+            return HealingPlan.draw(simulation.random("faults"), settings);
         }
         FaultPlan own = FaultPlan.draw(
                 simulation.random("faults"),
@@ -180,7 +201,7 @@ public final class ClusterRun {
         try {
             fleet.nodes().forEach(faults::startIfDown);
             population.start();
-            if (settings.membershipChanges()) {
+            if (settings.membershipChanges() && healing == null) {
                 operator.start();
             }
             faults.schedule(plan);
@@ -193,6 +214,13 @@ public final class ClusterRun {
             for (StackTraceElement element : failure.getStackTrace()) {
                 trace.say("  at " + element);
             }
+        }
+        if (healing != null && !violations.isEmpty()) {
+            healing.losses().exceededLimit().ifPresent(limit -> {
+                coverage.count("runs without a verdict");
+                coverage.count("runs without a verdict: " + limit);
+                violations.clear();
+            });
         }
         countCoverage();
         fleet.discardDisks();
@@ -212,8 +240,11 @@ public final class ClusterRun {
     private void healAndJudge() {
         trace.say("healing all faults");
         operator.stop();
-        operator.reconcile(recorder.committed());
+        reconcile();
         faults.heal();
+        if (healing != null) {
+            healing.requireWholeCluster();
+        }
         requireServing();
         population.stop();
         beQuiet();
@@ -225,8 +256,23 @@ public final class ClusterRun {
             judgement.requireEqualStates();
             judgement.requireRights();
             simulation.runFor(LAST_EVENTS);
+            if (healing != null) {
+                long revision = recorder.states().changes().stream()
+                        .mapToLong(TrueChange::revision)
+                        .max()
+                        .orElse(0);
+                // A slow watcher falls further behind while a cluster heals under load than in a short run.
+                simulation.runUntil(() -> population.hasWatched(revision), HEALING_LIMIT);
+            }
             population.judge(recorder.states(), recorder.accesses(), violations);
             recorder.judge();
+            coverage.add("checked operations", population.operations());
+        }
+    }
+
+    private void reconcile() {
+        if (healing == null) {
+            operator.reconcile(recorder.committed());
         }
     }
 
@@ -235,7 +281,7 @@ public final class ClusterRun {
         for (int i = 0; i < QUIET_SECONDS; i++) {
             runWhileAllIsWell(Duration.ofSeconds(1));
             // A change that was under way may have come through meanwhile.
-            operator.reconcile(recorder.committed());
+            reconcile();
         }
     }
 
@@ -243,7 +289,7 @@ public final class ClusterRun {
         for (int i = 0; i < HEALING_LIMIT.toSeconds() && violations.isEmpty() && !allServe(); i++) {
             simulation.runUntil(() -> !violations.isEmpty() || allServe(), Duration.ofSeconds(1));
             // A change that was under way may have come through: nobody serves where the operator has not followed it.
-            operator.reconcile(recorder.committed());
+            reconcile();
         }
         if (violations.isEmpty() && !allServe()) {
             fleet.nodes().stream()
@@ -292,12 +338,30 @@ public final class ClusterRun {
         public void elected(MemberId leader, long term) {
             coverage.count("elections");
             trace.say(leader + " leads term " + term);
+            voted(leader, term, leader);
         }
 
         @Override
         public void installed(MemberId member) {
             coverage.count("snapshot installs");
             trace.say(member + " installed a snapshot");
+            if (healing != null) {
+                healing.installedSnapshot(member);
+            }
+        }
+
+        @Override
+        public void voted(MemberId voter, long term, MemberId candidate) {
+            if (healing != null) {
+                healing.losses().voted(voter, term, candidate);
+            }
+        }
+
+        @Override
+        public void membershipChanged(Membership before, Membership after) {
+            if (healing != null) {
+                healing.membership().changed(before, after);
+            }
         }
     }
 
@@ -320,7 +384,8 @@ public final class ClusterRun {
 
         @Override
         public Consensus watch(MemberId member, Consensus consensus) {
-            return recorder.watch(member, consensus);
+            Consensus watched = recorder.watch(member, consensus);
+            return healing == null ? watched : healing.crashes().watch(watched);
         }
 
         @Override
@@ -334,7 +399,10 @@ public final class ClusterRun {
         public void halted(MemberId member, String reason, Throwable cause) {
             coverage.count("halts");
             trace.say(member + " halts: " + reason + (cause == null ? "" : ": " + cause));
-            if (!isRemoved(fleet.find(member)) && !FaultInjector.isExcused(cause)) {
+            if (!faults.recordDataLoss(fleet.find(member), cause)
+                    && !isRemoved(fleet.find(member))
+                    && !FaultInjector.isExcused(cause)
+                    && (healing == null || !healing.excusesHalt(reason))) {
                 violations.add("member " + member + " halted without a disk fault: " + reason + ": " + cause);
                 for (Throwable why = cause; why != null; why = why.getCause()) {
                     for (StackTraceElement element : why.getStackTrace()) {

@@ -145,6 +145,54 @@ sealed interface Fault {
         }
     }
 
+    /** A fault of the healing scenario. The duration is the downtime, the age of a disk image, or the operator's delay. */
+    record Healing(Kind kind, int host, Duration duration) implements Fault {
+        enum Kind {
+            WIPE("wiped disks"),
+            ROLLBACK("disk images taken"),
+            DAMAGE("damaged files"),
+            DIVERGENCE("silent corruptions"),
+            JOIN("hosts started to join"),
+            LEAVE("members asked to leave"),
+            IMPOSTOR("impostors"),
+            EMPTIED_MAJORITY("emptied majorities");
+
+            private final String counted;
+
+            Kind(String counted) {
+                this.counted = counted;
+            }
+        }
+
+        @Override
+        public String name() {
+            return kind.counted;
+        }
+    }
+
+    /** Processes crash shortly after the next occurrence of a step. */
+    record CrashAtJoinStep(JoinStep step, Victims victims, Duration delay, CrashLoss loss, Duration down)
+            implements Fault {
+        enum Victims {
+            LEADER,
+            NEWCOMERS,
+            ALL
+        }
+
+        @Override
+        public String name() {
+            return "crashes planned for a join step";
+        }
+    }
+
+    /** The clients send requests at a high rate. */
+    record Burst(Duration duration) implements Fault {
+        @Override
+        public String name() {
+            return "bursts of requests";
+        }
+    }
+
     /** Something goes wrong with what members share, such as a database. */
     record Shared(String name, Duration duration) implements Fault {}
 

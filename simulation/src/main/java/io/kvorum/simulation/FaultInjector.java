@@ -15,6 +15,8 @@ import io.kvorum.tck.sim.disk.DiskStep;
 import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Does to the members and their network what a plan says, and undoes it in the end. */
 final class FaultInjector {
@@ -29,6 +31,8 @@ final class FaultInjector {
     private final Coverage coverage;
     private final Trace trace;
     private final MajorityLoss majority;
+    private SelfHealing healing;
+    private Consumer<Duration> burst;
     private boolean over;
 
     FaultInjector(
@@ -46,6 +50,21 @@ final class FaultInjector {
         this.coverage = coverage;
         this.trace = trace;
         this.majority = majority;
+    }
+
+    /** Enables the faults of the healing scenario, and lets the hosts decide whether a member may start. */
+    void enableHealing(SelfHealing scenario, Consumer<Duration> startBurst) {
+        healing = scenario;
+        burst = startBurst;
+    }
+
+    /** Whether a member stopped because it found its data lost, and will have itself replaced. */
+    boolean recordDataLoss(SimulatedNode node, Throwable cause) {
+        return healing != null && healing.recordDataLoss(node, cause);
+    }
+
+    Optional<SimulatedNode> leader() {
+        return Optional.ofNullable(node(Fault.LEADER));
     }
 
     /** Lets everything in the plan happen in its time. */
@@ -92,11 +111,14 @@ final class FaultInjector {
         if (node.isAlive() || !fleet.isMeantToRun(node)) {
             return;
         }
-        coverage.count("starts");
         if (node.isPowered()) {
             // It has stopped by itself a moment ago
             node.crash(CrashLoss.RANDOM);
         }
+        if (healing != null && !healing.hosts().mayStart(node)) {
+            return;
+        }
+        coverage.count("starts");
         boolean started;
         try {
             started = node.start();
@@ -105,7 +127,7 @@ final class FaultInjector {
                 passOn(node, refusal);
                 return;
             }
-            if (!isExcused(refusal)) {
+            if (!isExcused(refusal) && !recordDataLoss(node, refusal)) {
                 throw refusal;
             }
             trace.say(node.id() + " refuses to start: " + refusal.getMessage());
@@ -154,9 +176,11 @@ final class FaultInjector {
         });
     }
 
-    private void inject(Fault fault) {
+    void inject(Fault fault) {
         if (apply(fault)) {
             coverage.count(fault.name());
+            // A burst is load, and a planned crash counts among the crashes if it happens.
+            coverage.add("faults", fault instanceof Fault.Burst || fault instanceof Fault.CrashAtJoinStep ? 0 : 1);
             trace.say("fault: " + fault);
         }
     }
@@ -200,6 +224,14 @@ final class FaultInjector {
             return true;
         } else if (fault instanceof Fault.Emptied emptied) {
             return empty(node(emptied.member()), emptied.down());
+        } else if (fault instanceof Fault.Healing loss) {
+            return healing.faults().inject(loss);
+        } else if (fault instanceof Fault.CrashAtJoinStep crash) {
+            healing.crashes().arm(crash);
+            return true;
+        } else if (fault instanceof Fault.Burst requests) {
+            burst.accept(requests.duration());
+            return true;
         }
         return changeClock(fault);
     }
@@ -219,6 +251,10 @@ final class FaultInjector {
     }
 
     private boolean crash(SimulatedNode node, CrashLoss loss, Duration down) {
+        if (node != null && healing != null && healing.hosts().crashApplicant(node, down)) {
+            coverage.count("crashed processes");
+            return true;
+        }
         if (node == null || !node.isAlive()) {
             return false;
         }

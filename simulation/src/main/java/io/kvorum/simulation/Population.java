@@ -24,6 +24,7 @@ import io.kvorum.simulation.invariant.StateHistory;
 import io.kvorum.simulation.invariant.Violations;
 import io.kvorum.simulation.node.Fleet;
 import io.kvorum.tck.sim.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -112,6 +113,14 @@ final class Population {
         oldClient.start();
     }
 
+    boolean hasWatched(long revision) {
+        return watchers.stream().allMatch(watcher -> watcher.lastRevision() >= revision);
+    }
+
+    void hurry(Duration duration) {
+        clients.forEach(client -> client.hurry(duration));
+    }
+
     /** Nobody begins anything new; watchers go on watching. */
     void stop() {
         clients.forEach(SimulatedClient::stop);
@@ -182,6 +191,17 @@ final class Population {
                 lease.judge(truth, states::writtenAt).forEach(violations::add);
             }
         }
+    }
+
+    /** The reads and writes that the linearizability check covers. */
+    long operations() {
+        return clients.stream()
+                        .mapToLong(client -> client.observations().size())
+                        .sum()
+                + repeaters.stream()
+                        .mapToLong(repeater -> repeater.observations().size())
+                        .sum()
+                + streamReader.observations().size();
     }
 
     private static List<Hold> holdsOf(List<SimulatedContender> contenders) {

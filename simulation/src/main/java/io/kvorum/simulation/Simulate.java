@@ -102,8 +102,8 @@ public final class Simulate implements Callable<Integer> {
     private void report() {
         System.out.printf(
                 Locale.ROOT,
-                "%,d seeds, %.2f cluster-hours in %,d s (%,d core-seconds): %,d elections, %,d crashes, %,d snapshot"
-                        + " installs, %s%n",
+                "%,d seeds, %.2f cluster-hours in %,d s (%,d core-seconds): %,d faults, %,d elections, %,d crashes, %,d snapshot"
+                        + " installs, %,d replacements, %,d checked operations, %,d runs without a verdict, %s%n",
                 seedsEnded,
                 clusterHours,
                 Duration.between(begun, Instant.now()).toSeconds(),
@@ -112,9 +112,13 @@ public final class Simulate implements Callable<Integer> {
                         .totalCpuDuration()
                         .orElse(Duration.ZERO)
                         .toSeconds(),
+                coverage.of("faults"),
                 coverage.of("elections"),
                 coverage.of("crashed processes"),
                 coverage.of("snapshot installs"),
+                coverage.of("members replaced"),
+                coverage.of("checked operations"),
+                coverage.of("runs without a verdict"),
                 failures == 0 ? "no violation" : failures + " seeds failed");
     }
 

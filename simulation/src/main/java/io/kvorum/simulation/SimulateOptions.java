@@ -1,5 +1,7 @@
 package io.kvorum.simulation;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.kvorum.simulation.node.Parts;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
@@ -11,7 +13,33 @@ import picocli.CommandLine.TypeConversionException;
 /** What somebody wants of {@link Simulate}. */
 final class SimulateOptions {
     private static final int[] SIZES = {3, 5, 3, 1, 3, 5, 3, 2, 3, 5, 3, 4, 3, 5, 3, 7};
+    private static final int[] HEALING_SIZES = {3, 3, 5, 3, 3, 4, 3};
+    private static final int BUSY_HEALING_ONE_IN = 10;
     private static final long SEEDS = 1_000;
+
+    /** The defaults of a scenario. */
+    private enum Scenario {
+        GENERAL(15, 800, 60),
+        HEALING(300, 8_000, 10_000),
+        /** The healing scenario with all clients at full speed. */
+        BUSY_HEALING(40, 2_500, 60);
+
+        private final long runSeconds;
+        private final long faultPauseMilliseconds;
+        private final int clientPauseMilliseconds;
+
+        Scenario(long runSeconds, long faultPauseMilliseconds, int clientPauseMilliseconds) {
+            this.runSeconds = runSeconds;
+            this.faultPauseMilliseconds = faultPauseMilliseconds;
+            this.clientPauseMilliseconds = clientPauseMilliseconds;
+        }
+    }
+
+    @Option(
+            names = "--healing",
+            description = "Runs the healing scenario: adds wiped, rolled-back and corrupted disks, joins and leaves."
+                    + " Most of its runs are long and have little load.")
+    private boolean healing;
 
     @Option(
             names = "--members",
@@ -54,20 +82,22 @@ final class SimulateOptions {
     @Option(
             names = "--run-seconds",
             paramLabel = "S",
-            description = "Virtual seconds per run during which faults are injected (default: ${DEFAULT-VALUE}).")
-    private long runSeconds = 15;
+            description =
+                    "Virtual seconds per run during which faults are injected (default: 15; mostly 300 with --healing).")
+    private Long runSeconds;
 
     @Option(
             names = "--fault-pause-ms",
             paramLabel = "MS",
-            description = "Mean virtual milliseconds between two faults (default: ${DEFAULT-VALUE}).")
-    private long faultPauseMilliseconds = 800;
+            description = "Mean virtual milliseconds between two faults (default: 800; mostly 8000 with --healing).")
+    private Long faultPauseMilliseconds;
 
     @Option(
             names = "--client-pause-ms",
             paramLabel = "MS",
-            description = "Maximum virtual pause between two requests of a client (default: ${DEFAULT-VALUE}).")
-    private int clientPauseMilliseconds = 60;
+            description =
+                    "Maximum virtual pause between two requests of a client (default: 60; mostly 10000 with --healing). From 2000 on, only key-value clients, watchers and the compactor run.")
+    private Integer clientPauseMilliseconds;
 
     @Option(
             names = "--users",
@@ -114,11 +144,19 @@ final class SimulateOptions {
     }
 
     SimulationSettings settings(long seed) {
-        int size = members != null ? members : SIZES[(int) Math.floorMod(seed, (long) SIZES.length)];
+        int[] sizes = healing ? HEALING_SIZES : SIZES;
+        int size = members != null ? members : sizes[Math.floorMod(seed, sizes.length)];
+        Scenario scenario = !healing
+                ? Scenario.GENERAL
+                : seed % BUSY_HEALING_ONE_IN == 0 ? Scenario.BUSY_HEALING : Scenario.HEALING;
         SimulationSettings settings = SimulationSettings.of(size, parts)
-                .withDuration(Duration.ofSeconds(runSeconds))
-                .withFaultPause(Duration.ofMillis(faultPauseMilliseconds))
-                .withClientPause(clientPauseMilliseconds);
+                .withDuration(Duration.ofSeconds(requireNonNullElse(runSeconds, scenario.runSeconds)))
+                .withFaultPause(
+                        Duration.ofMillis(requireNonNullElse(faultPauseMilliseconds, scenario.faultPauseMilliseconds)))
+                .withClientPause(requireNonNullElse(clientPauseMilliseconds, scenario.clientPauseMilliseconds));
+        if (healing) {
+            settings = settings.withSelfHealing();
+        }
         return users == null ? settings : settings.withUsers(users);
     }
 

@@ -29,6 +29,17 @@ class SimulateOptionsTest {
     }
 
     @Test
+    void mostHealingRunsAreLongAndQuietUnlessOptionsSayOtherwise() {
+        assertThat(parse().settings(1).selfHealing()).isFalse();
+        SimulateOptions options = parse("--healing");
+        assertThat(options.settings(1).selfHealing()).isTrue();
+        assertThat(options.settings(1).duration()).hasMinutes(5);
+        assertThat(options.settings(10).clientPauseMilliseconds()).isEqualTo(60);
+        assertThat(parse("--healing", "--run-seconds", "9").settings(1).duration())
+                .hasSeconds(9);
+    }
+
+    @Test
     void whatCannotBeIsRefusedByName() {
         assertThatThrownBy(() -> parse("--jobs", "0"))
                 .hasMessageContaining("--jobs'")

@@ -41,6 +41,7 @@ public final class SimulatedClient {
     static final int KEYS = 8;
 
     private static final int BURST = 4;
+    private static final int BURST_PAUSE_MILLISECONDS_MAX = 60;
     private static final Duration PATIENCE = Duration.ofSeconds(12);
     private static final int CHANGE_ONE_IN = 8;
 
@@ -60,6 +61,7 @@ public final class SimulatedClient {
     private int ended;
     private int failures;
     private int forgotten;
+    private long burstEnd;
     private boolean inCall;
     private boolean stopped;
 
@@ -83,6 +85,14 @@ public final class SimulatedClient {
 
     public void start() {
         pause();
+    }
+
+    /** Shortens the pauses for a while. */
+    public void hurry(Duration duration) {
+        burstEnd = now() + duration.toNanos();
+        if (!inCall) {
+            pause();
+        }
     }
 
     /** Begins no further call. */
@@ -146,7 +156,8 @@ public final class SimulatedClient {
         long thisCall = ++call;
         ended = 0;
         inCall = false;
-        simulation.after(Duration.ofMillis(1 + random.nextInt(pauseMillisecondsMax)), () -> {
+        int longest = now() < burstEnd ? BURST_PAUSE_MILLISECONDS_MAX : pauseMillisecondsMax;
+        simulation.after(Duration.ofMillis(1 + random.nextInt(longest)), () -> {
             if (!stopped && thisCall == call) {
                 act();
             }

@@ -265,7 +265,9 @@ public final class SimulatedWatcher {
 
         @Override
         public void fail(KvorumException failure) {
-            if (failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER) || !created && user.isLoggedIn()) {
+            if (failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)
+                    || failure.is(ErrorCode.CORRUPT)
+                    || !created && user.isLoggedIn()) {
                 // A new member may be none that serves watchers yet, or cannot find out whose token this is: another
                 // one can.
                 if (stream == this) {

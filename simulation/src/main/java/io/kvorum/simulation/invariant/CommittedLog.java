@@ -65,6 +65,12 @@ public final class CommittedLog {
                 : memberships.lastEntry().getValue();
     }
 
+    /** The membership in force at an index, and all later ones. */
+    public List<Membership> membershipsFrom(long index) {
+        Long first = memberships.floorKey(index);
+        return List.copyOf(memberships.tailMap(first == null ? index : first).values());
+    }
+
     /** What came after an index is lost and was allowed to be: others may take its place. */
     void forgetAfter(long index) {
         for (long lost = index + 1; lost <= lastIndex; lost++) {

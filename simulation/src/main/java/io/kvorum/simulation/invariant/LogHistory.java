@@ -55,6 +55,10 @@ final class LogHistory {
         durable.put(member, mirrors.get(member).lastIndex());
     }
 
+    long lastIndex(MemberId member) {
+        return mirrors.containsKey(member) ? mirrors.get(member).lastIndex() : 0;
+    }
+
     /** Highest committed index that a member's log certainly holds, whatever it loses in a crash; 0 for none. */
     long safeUpTo(MemberId member) {
         LogTerms terms = mirrors.getOrDefault(member, new LogTerms());

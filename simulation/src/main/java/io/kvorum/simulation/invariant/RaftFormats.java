@@ -10,6 +10,8 @@ import java.util.OptionalLong;
  * so that they do not share a mistake. What has another format passes unseen.
  */
 final class RaftFormats {
+    private static final byte HARD_STATE = 1;
+    private static final int HARD_STATE_BYTES = 24;
     private static final byte ENTRY = 2;
     private static final int ENTRY_HEADER_BYTES = 17;
     private static final byte MARK = 3;
@@ -52,6 +54,13 @@ final class RaftFormats {
         }
         ByteBuffer source = payload.duplicate();
         return Optional.of(new Mark(source.getLong(), source.getLong()));
+    }
+
+    /** The commit index of a hard state; empty for every other record. */
+    static OptionalLong commit(byte type, Bytes... payload) {
+        return type == HARD_STATE && payload[0].length() == HARD_STATE_BYTES
+                ? OptionalLong.of(payload[0].toByteBuffer().position(16).getLong())
+                : OptionalLong.empty();
     }
 
     /** Term of a granted vote; empty for every other message. */

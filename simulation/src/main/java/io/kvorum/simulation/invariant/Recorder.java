@@ -9,6 +9,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
@@ -46,6 +47,7 @@ public final class Recorder {
     private final Events events;
     private final Map<MemberId, Long> safeAtLoss = new TreeMap<>();
     private final Map<MemberId, Long> appliedAtStart = new TreeMap<>();
+    private final Map<MemberId, Long> durableCommits = new TreeMap<>();
     private final Set<MemberId> known = new TreeSet<>();
 
     /** Hears of what is worth a line in a trace, or counting. */
@@ -55,6 +57,12 @@ public final class Recorder {
 
         /** A member took over a snapshot of another. */
         void installed(MemberId member);
+
+        /** A member sent its vote to another. */
+        default void voted(MemberId voter, long term, MemberId candidate) {}
+
+        /** A membership change was applied for the first time. */
+        default void membershipChanged(Membership before, Membership after) {}
     }
 
     /** @param clock virtual time, nanoseconds */
@@ -89,6 +97,20 @@ public final class Recorder {
 
     public Elections elections() {
         return elections;
+    }
+
+    /** The highest committed index that a member's log holds durably. */
+    public long safeUpTo(MemberId member) {
+        return logs.safeUpTo(member);
+    }
+
+    public long lastLogIndex(MemberId member) {
+        return logs.lastIndex(member);
+    }
+
+    /** The commit index that a member last synced to its log. */
+    public long durableCommit(MemberId member) {
+        return durableCommits.getOrDefault(member, 0L);
     }
 
     /** How often a member replaced entries of its log by others. */
@@ -152,9 +174,12 @@ public final class Recorder {
             });
             logs.synced(member);
             return new WalDecorator(log) {
+                private long commit;
+
                 @Override
                 public long append(byte type, Bytes... payload) {
                     long lsn = super.append(type, payload);
+                    commit = RaftFormats.commit(type, payload).orElse(commit);
                     RaftFormats.entry(type, payload)
                             .ifPresent(entry -> logs.wrote(member, entry.index(), entry.term(), entry.hash()));
                     RaftFormats.mark(type, payload).ifPresent(mark -> logs.marked(member, mark.index(), mark.term()));
@@ -164,6 +189,7 @@ public final class Recorder {
                 @Override
                 public long sync() {
                     long lsn = super.sync();
+                    durableCommits.put(member, commit);
                     logs.synced(member);
                     return lsn;
                 }
@@ -176,7 +202,10 @@ public final class Recorder {
         return new PeerDecorator(transport) {
             @Override
             protected Bytes outgoing(String channel, MemberId to, Bytes message) {
-                RaftFormats.grantedVote(channel, message).ifPresent(term -> elections.votes(member, term, to));
+                RaftFormats.grantedVote(channel, message).ifPresent(term -> {
+                    events.voted(member, term, to);
+                    elections.votes(member, term, to);
+                });
                 return message;
             }
         };
@@ -259,6 +288,10 @@ public final class Recorder {
                 for (CommittedEntry entry : entries) {
                     if (entry.index() != next++) {
                         violations.add("member " + member + " was given " + entry + " after " + applied() + " (CON-2)");
+                    }
+                    if (entry instanceof CommittedEntry.MembershipChanged change
+                            && entry.index() > committed.lastIndex()) {
+                        events.membershipChanged(committed.membership(), change.membership());
                     }
                     committed.applied(member, entry, term);
                 }

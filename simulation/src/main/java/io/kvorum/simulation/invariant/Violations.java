@@ -23,6 +23,11 @@ public final class Violations {
         }
     }
 
+    /** Forgets them all. */
+    public void clear() {
+        sentences.clear();
+    }
+
     public boolean isEmpty() {
         return sentences.isEmpty();
     }

@@ -7,6 +7,7 @@ import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.CompactionPace;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.HistoryRetention;
+import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.engine.config.Limits;
 import io.kvorum.engine.config.MemberIdentity;
 import io.kvorum.engine.config.Reconfiguration;
@@ -50,6 +51,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** One member over all its lives: its disk stays, everything else is new after each start. */
 public final class SimulatedNode {
@@ -91,6 +94,7 @@ public final class SimulatedNode {
     private boolean promised;
     private boolean powered;
     private boolean forced;
+    private Reconfiguration reconfiguration = new Reconfiguration(true, 1);
 
     /** A node that is a cluster by itself. */
     public SimulatedNode(Simulation simulation, SimulatedNetwork network, Parts parts, MemberId id) {
@@ -129,12 +133,56 @@ public final class SimulatedNode {
 
     /** Gives a node that is down an empty disk: it starts as it did the first time. */
     public void empty() {
+        replaceDisk();
+        born = false;
+        promised = false;
+    }
+
+    private void replaceDisk() {
         disk.discard();
         checkpoint = CheckpointFiles.inMemory();
         exportPositions = CheckpointFiles.inMemory().full();
         disk = newDisk();
-        born = false;
-        promised = false;
+    }
+
+    /** Takes effect at the next start. */
+    public void setJoinPolicy(JoinPolicy policy) {
+        reconfiguration = new Reconfiguration(true, 1, policy);
+    }
+
+    /** Whether the log was ever synced, after which the member may have voted or acknowledged entries. */
+    public boolean hasPromised() {
+        return promised;
+    }
+
+    /** False if the log or the storage is on real files, which cannot be copied or damaged. */
+    public boolean keepsFilesOnSimulatedDisk() {
+        return !files("wal").isEmpty() && !files("storage").isEmpty();
+    }
+
+    public DiskImage image() {
+        return new DiskImage(disk, files("wal", "storage", "consensus"));
+    }
+
+    /** Gives a node that is down the disk it had earlier. */
+    public void restore(DiskImage image) {
+        replaceDisk();
+        image.writeTo(disk);
+    }
+
+    /** Changes one synced byte of the log or the storage. */
+    public void damageFile(RandomGenerator random) {
+        List<Path> written = files("wal", "storage").stream()
+                .filter(path -> disk.open(path).syncedSize() > 0)
+                .toList();
+        Path path = written.get(random.nextInt(written.size()));
+        disk.damage(path, random.nextInt(disk.open(path).syncedSize()));
+    }
+
+    private List<Path> files(String... folders) {
+        return Stream.of(folders)
+                .flatMap(folder -> disk.list(directory.resolve(folder)).stream())
+                .toList();
     }
 
     /** A member that a cluster begins with, as it is known to the others. */
@@ -193,6 +241,11 @@ public final class SimulatedNode {
     /** Makes it the only member of its cluster when it starts next, and until a start has come to its end. */
     public void forceNewCluster() {
         forced = true;
+    }
+
+    /** Ends {@link #forceNewCluster} early: the next start is an ordinary one. */
+    public void stopForcing() {
+        forced = false;
     }
 
     /** What clients call. Only while {@link #isServing()}. */
@@ -329,7 +382,7 @@ public final class SimulatedNode {
                 // Without the cache every read goes through index and storage, and nothing hangs on cache admission.
                 new Limits(REQUEST_BYTES_MAX, 128, Limits.NO_QUOTA, 0),
                 new CompactionPace(50, Duration.ofMillis(10), HistoryRetention.ALL),
-                new Reconfiguration(true, 1),
+                reconfiguration,
                 AUTHENTICATION,
                 new Upkeep(Duration.ofSeconds(5), true, Duration.ofSeconds(4), Duration.ofSeconds(3), true));
     }

@@ -47,6 +47,12 @@ public class PeerDecorator implements PeerTransport {
         return message;
     }
 
+    /** A call is about to leave through {@code channel}, which is not decorated. */
+    protected CompletionStage<Bytes> call(
+            String name, PeerChannel channel, PeerTarget to, Bytes request, Duration timeout) {
+        return channel.call(to, request, timeout);
+    }
+
     /** Lets a message arrive as if {@code from} had sent it. On the thread that hears of messages. */
     protected final void deliver(String channel, MemberId from, Bytes message) {
         receivers.get(channel).onMessage(from, message);
@@ -101,7 +107,7 @@ public class PeerDecorator implements PeerTransport {
 
         @Override
         public CompletionStage<Bytes> call(PeerTarget to, Bytes request, Duration timeout) {
-            return channel.call(to, request, timeout);
+            return PeerDecorator.this.call(name, channel, to, request, timeout);
         }
 
         @Override

@@ -1,0 +1,55 @@
+package io.kvorum.simulation;
+
+import io.kvorum.engine.join.Applicant;
+import io.kvorum.engine.join.Application;
+import io.kvorum.engine.join.Decision;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.tck.FixedPeerContext;
+import io.kvorum.tck.sim.SimulatedRuntime;
+import io.kvorum.tck.sim.network.SimulatedNetwork;
+import io.kvorum.tck.sim.network.SimulatedPeerTransportFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** A process that is not a member yet, and asks the cluster what it may become. It runs the real {@link Applicant}. */
+final class ApplicantProcess {
+    private final SimulatedRuntime runtime;
+    private final PeerTransport transport;
+
+    /** @param networkId the member whose cut links apply to this process */
+    ApplicantProcess(
+            SimulatedRuntime runtime,
+            SimulatedNetwork network,
+            MemberId networkId,
+            List<String> listenUrls,
+            UnaryOperator<PeerTransport> decorate) {
+        this.runtime = runtime;
+        this.transport = decorate.apply(new SimulatedPeerTransportFactory(network)
+                .create(Config.defaults(List.of()), new FixedPeerContext(runtime, networkId, 0, "raft", listenUrls)));
+    }
+
+    void apply(Application application, Runnable recordAgreement, Consumer<Decision> onDecision) {
+        Applicant applicant = new Applicant(application, runtime, transport, recordAgreement);
+        transport.start();
+        // Outside the applicant's own task, where a future would swallow exceptions.
+        applicant
+                .start()
+                .whenComplete((decision, failure) -> runtime.simulation().after(Duration.ZERO, () -> {
+                    if (failure != null) {
+                        throw new IllegalStateException("the applicant " + application.name() + " failed", failure);
+                    }
+                    if (runtime.alive()) {
+                        onDecision.accept(decision);
+                    }
+                }));
+    }
+
+    void stop() {
+        runtime.crash();
+        transport.close();
+    }
+}

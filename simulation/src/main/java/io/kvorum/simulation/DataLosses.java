@@ -1,0 +1,133 @@
+package io.kvorum.simulation;
+
+import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.Membership;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Which members the faults have taken data from, and whether the cluster can afford to lose another. */
+final class DataLosses {
+    private final World world;
+    private final Membership founders;
+
+    /** Members that will be removed, or whose data cannot be trusted. */
+    private final Set<MemberId> lost = new HashSet<>();
+
+    /** Members that took part in the cluster, and no longer know what they promised. */
+    private final Set<MemberId> forgotten = new HashSet<>();
+
+    private final Map<MemberId, Rollback> rollbacks = new HashMap<>();
+    private Optional<String> exceededLimit = Optional.empty();
+
+    /** What a member had before its disk was rolled back. */
+    private record Rollback(int life, long term, long lastIndex) {}
+
+    DataLosses(World world, Membership founders) {
+        this.world = world;
+        this.founders = founders;
+    }
+
+    void lose(MemberId member) {
+        lost.add(member);
+    }
+
+    /** Before the member's disk is wiped, or its data is marked as lost. */
+    void forget(SimulatedNode node) {
+        lost.add(node.id());
+        if (node.hasPromised() && world.hadLeader()) {
+            forgotten.add(node.id());
+        }
+    }
+
+    boolean hasForgotten(MemberId member) {
+        return forgotten.contains(member);
+    }
+
+    /** A member that had promised nothing to a leader starts again under its ID. */
+    void resumed(MemberId member) {
+        lost.remove(member);
+    }
+
+    /** Before the disk of a running member is rolled back. */
+    void rollBack(SimulatedNode node) {
+        ConsensusStatus status = node.consensus().status();
+        rollbacks.put(node.id(), new Rollback(node.lives(), status.term(), status.lastIndex()));
+    }
+
+    /** Whether a member was rolled back and has not regained what it had. */
+    boolean isRolledBack(MemberId member) {
+        Rollback rollback = rollbacks.get(member);
+        SimulatedNode node = world.fleet().find(member);
+        if (rollback != null
+                && node.lives() > rollback.life()
+                && node.isAlive()
+                && node.consensus().status().term() >= rollback.term()
+                && world.recorder().safeUpTo(member) >= rollback.lastIndex()) {
+            rollbacks.remove(member);
+            world.coverage().count("rollbacks repaired by replication");
+        }
+        return rollbacks.containsKey(member);
+    }
+
+    /** No protocol can detect a rollback if the member votes before it hears from a leader that remembers its log. */
+    void voted(MemberId voter, long term, MemberId candidate) {
+        Rollback rollback = isRolledBack(voter) ? rollbacks.get(voter) : null;
+        if (rollback != null
+                && (term <= rollback.term() || world.recorder().safeUpTo(candidate) < rollback.lastIndex())) {
+            exceed("a vote after an undetected rollback");
+        }
+    }
+
+    /** Something happened after which the documentation promises nothing. */
+    void exceed(String limit) {
+        if (exceededLimit.isEmpty()) {
+            exceededLimit = Optional.of(limit);
+            world.coverage().count("runs with " + limit);
+            world.trace().say("no guarantees from here on: " + limit);
+        }
+    }
+
+    Optional<String> exceededLimit() {
+        return exceededLimit;
+    }
+
+    boolean isIntact(MemberId member) {
+        SimulatedNode node = world.fleet().find(member);
+        // A newcomer that crashes before its first promise asks for another ID.
+        return node != null
+                && (node.hasPromised() || founders.find(member).isPresent())
+                && !lost.contains(member)
+                && !isRolledBack(member);
+    }
+
+    /** Whether the intact voters remain a majority without this member, even if every lost learner is promoted. */
+    boolean canAfford(MemberId victim) {
+        return currentMemberships().stream().allMatch(membership -> {
+            List<Member> intact = membership.members().stream()
+                    .filter(member -> !member.id().equals(victim) && isIntact(member.id()))
+                    .toList();
+            long voters = intact.stream().filter(member -> !member.learner()).count();
+            return voters > membership.members().size() - intact.size();
+        });
+    }
+
+    /** Every membership that an intact voter might act on after a crash, when it knows only its durable commit index. */
+    List<Membership> currentMemberships() {
+        long known = world.membership().voters().stream()
+                .filter(this::isIntact)
+                .mapToLong(world.recorder()::durableCommit)
+                .min()
+                .orElse(0);
+        List<Membership> memberships = world.recorder()
+                .committed()
+                .membershipsFrom(Math.max(known, founders.members().size()));
+        return world.hadLeader() && !memberships.isEmpty() ? memberships : List.of(founders);
+    }
+}

@@ -1,0 +1,209 @@
+package io.kvorum.simulation;
+
+import io.kvorum.api.Reply;
+import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
+import io.kvorum.simulation.node.DiskImage;
+import io.kvorum.simulation.node.Divergence;
+import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.spi.MemberId;
+import io.kvorum.tck.sim.disk.CrashLoss;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Injects the faults of the healing scenario. A fault that would cost the cluster its majority is skipped. */
+final class HealingFaults {
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final World world;
+    private final Hosts hosts;
+    private final DataLosses losses;
+    private final RandomGenerator random;
+    private int leaving;
+    private boolean over;
+
+    HealingFaults(World world, Hosts hosts, DataLosses losses) {
+        this.world = world;
+        this.hosts = hosts;
+        this.losses = losses;
+        this.random = world.simulation().random("healing faults");
+    }
+
+    void stop() {
+        over = true;
+    }
+
+    boolean isAnyLeaving() {
+        return leaving > 0;
+    }
+
+    /** Returns whether the fault happened now. */
+    boolean inject(Fault.Healing fault) {
+        List<Host> inService = hosts.inService();
+        Host host = fault.host() == Fault.LEADER
+                ? world.faults().leader().flatMap(hosts::of).orElse(inService.get(0))
+                : inService.get(fault.host() % inService.size());
+        Optional<SimulatedNode> running = host.node().filter(SimulatedNode::isAlive);
+        Optional<SimulatedNode> victim = running.filter(this::isAffordableVictim);
+        Duration duration = fault.duration();
+        return switch (fault.kind()) {
+            case WIPE -> wipeIfAffordable(host, duration);
+            case ROLLBACK -> running.isPresent() && rollBackLater(running.get(), duration);
+            case DAMAGE -> victim.isPresent() && damage(host, victim.get(), duration);
+            case DIVERGENCE -> victim.isPresent() && diverge(victim.get());
+            case JOIN -> join();
+            case LEAVE -> leave();
+            case IMPOSTOR -> impersonate(host, duration);
+            case EMPTIED_MAJORITY -> emptyAllBut(host, duration);
+        };
+    }
+
+    private boolean isAffordableVictim(SimulatedNode node) {
+        return node.isBorn() && losses.isIntact(node.id()) && losses.canAfford(node.id());
+    }
+
+    private boolean wipeIfAffordable(Host host, Duration down) {
+        Optional<MemberId> intact = host.node().map(SimulatedNode::id).filter(losses::isIntact);
+        boolean mayLeave = leaving > 0 && !host.isFounder();
+        if (mayLeave || intact.isPresent() && !losses.canAfford(intact.get())) {
+            return false;
+        }
+        if (!world.hadLeader()) {
+            world.coverage().count("wipes during the founding");
+        }
+        wipe(host, down);
+        return true;
+    }
+
+    private void wipe(Host host, Duration down) {
+        host.stopApplicant();
+        host.clearRecords();
+        host.node().ifPresent(node -> {
+            losses.forget(node);
+            if (node.isPowered()) {
+                node.crash(CrashLoss.NOTHING);
+            }
+            node.empty();
+        });
+        hosts.startLater(host, down);
+    }
+
+    private boolean rollBackLater(SimulatedNode node, Duration age) {
+        if (!node.isBorn() || !node.keepsFilesOnSimulatedDisk()) {
+            return false;
+        }
+        DiskImage image = node.image();
+        world.simulation().after(age, () -> {
+            if (!over && node.isAlive() && isAffordableVictim(node)) {
+                world.coverage().count("rolled-back disks");
+                world.trace().say(node.id() + " is rolled back by " + age);
+                losses.rollBack(node);
+                node.crash(CrashLoss.NOTHING);
+                node.restore(image);
+                hosts.of(node).ifPresent(host -> hosts.startLater(host, Duration.ofMillis(random.nextInt(1_000))));
+            }
+        });
+        return true;
+    }
+
+    private boolean damage(Host host, SimulatedNode node, Duration down) {
+        if (!node.keepsFilesOnSimulatedDisk()) {
+            return false;
+        }
+        losses.lose(node.id());
+        node.crash(CrashLoss.ALL_UNSYNCED);
+        node.damageFile(random);
+        hosts.startLater(host, down);
+        return true;
+    }
+
+    private boolean diverge(SimulatedNode node) {
+        losses.lose(node.id());
+        Divergence.plant(node);
+        return true;
+    }
+
+    private boolean join() {
+        Optional<Host> spare =
+                hosts.all().stream().filter(host -> !host.isInService()).findFirst();
+        spare.ifPresent(host -> {
+            host.enterService();
+            hosts.start(host);
+        });
+        return spare.isPresent();
+    }
+
+    /** As in a StatefulSet, the founders stay. */
+    private boolean leave() {
+        for (Host host : hosts.inService()) {
+            Optional<SimulatedNode> node = host.node().filter(this::isAffordableVictim);
+            if (!host.isFounder()
+                    && node.isPresent()
+                    && world.membership().voters().contains(node.get().id())) {
+                losses.lose(node.get().id());
+                leaving++;
+                removeUntilGone(host, node.get());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What {@code kvorumctl member leave} does: it moves the leadership away, and retries the removal. */
+    private void removeUntilGone(Host host, SimulatedNode node) {
+        if (world.membership().removed().contains(node.id())) {
+            world.coverage().count("members that left");
+            leaving--;
+            host.leaveService();
+            world.fleet().retire(node);
+            node.crash(CrashLoss.NOTHING);
+            return;
+        }
+        List<SimulatedNode> nodes = world.fleet().nodes();
+        SimulatedNode other = nodes.get(random.nextInt(nodes.size()));
+        if (world.faults().leader().equals(Optional.of(node))) {
+            node.consensus().transferLeadership(other.id());
+        } else if (other.isServing()) {
+            MemberRemoveRequest request =
+                    MemberRemoveRequest.newBuilder().setID(node.id().value()).build();
+            world.root().call(other, request, Reply.of(answer -> {}, failure -> {}));
+        }
+        world.simulation().after(RETRY, () -> removeUntilGone(host, node));
+    }
+
+    private boolean impersonate(Host host, Duration duration) {
+        if (world.hadLeader()) {
+            hosts.impersonate(host, duration);
+        }
+        return world.hadLeader();
+    }
+
+    /** The emptied hosts must wait until the operator starts the survivor with {@code --force-new-cluster}. */
+    private boolean emptyAllBut(Host survivor, Duration wait) {
+        Optional<SimulatedNode> kept = survivor.node().filter(SimulatedNode::isServing);
+        List<MemberId> voters = world.membership().voters();
+        if (kept.isEmpty()
+                || !survivor.isFounder()
+                || voters.size() < 2
+                || voters.size() != hosts.inService().size()
+                || !voters.stream().allMatch(losses::isIntact)
+                || losses.currentMemberships().size() > 1) {
+            return false;
+        }
+        hosts.inService().stream().filter(host -> !host.equals(survivor)).forEach(host -> wipe(host, RETRY));
+        if (random.nextBoolean()) {
+            world.faults().inject(new Fault.Crash(place(kept.get()), CrashLoss.RANDOM, wait.dividedBy(2)));
+        }
+        world.simulation()
+                .after(
+                        wait,
+                        () -> world.faults()
+                                .inject(new Fault.LostMajority(place(kept.get()), CrashLoss.RANDOM, RETRY)));
+        return true;
+    }
+
+    private int place(SimulatedNode node) {
+        return world.fleet().nodes().indexOf(node);
+    }
+}

@@ -1,0 +1,157 @@
+package io.kvorum.simulation;
+
+import io.kvorum.api.Reply;
+import io.kvorum.api.etcdserverpb.AlarmRequest;
+import io.kvorum.api.etcdserverpb.AlarmResponse;
+import io.kvorum.engine.config.JoinPolicy;
+import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.simulation.node.Divergence;
+import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.spi.DataLossException;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.wal.WalCorruptionException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The healing scenario of a {@link ClusterRun}: members lose their data, join and leave, and no operator repairs anything. */
+final class SelfHealing {
+    private static final Duration PROMOTION_DELAY = Duration.ofSeconds(5);
+
+    /** Two replacements that each wait for the longest back-off. */
+    private static final Duration HEALING_LIMIT = Duration.ofMinutes(25);
+
+    private final World world;
+    private final DataLosses losses;
+    private final Hosts hosts;
+    private final HealingFaults faults;
+    private final StepCrashes crashes;
+    private final MembershipCheck membership;
+    private Optional<AlarmResponse> alarms = Optional.empty();
+
+    SelfHealing(
+            World world,
+            JoinPolicy policy,
+            Membership founders,
+            UnaryOperator<PeerTransport> decorate,
+            BiFunction<Member, Bootstrap, SimulatedNode> addNode) {
+        this.world = world;
+        losses = new DataLosses(world, founders);
+        hosts = new Hosts(world, policy, losses, founders, decorate, addNode);
+        faults = new HealingFaults(world, hosts, losses);
+        crashes = new StepCrashes(world, hosts);
+        membership = new MembershipCheck(world, losses, PROMOTION_DELAY, crashes::reached);
+        hosts.onStep(crashes::reached);
+    }
+
+    /** The default back-off would spend most of a run waiting, so only some runs have it. */
+    static JoinPolicy drawPolicy(RandomGenerator random) {
+        Duration backoff = Duration.ofSeconds(random.nextInt(8) == 0 ? 10 : random.nextInt(2));
+        return new JoinPolicy(
+                true, Optional.of(new JoinSecret("simulated join secret")), false, PROMOTION_DELAY, backoff);
+    }
+
+    Hosts hosts() {
+        return hosts;
+    }
+
+    DataLosses losses() {
+        return losses;
+    }
+
+    HealingFaults faults() {
+        return faults;
+    }
+
+    StepCrashes crashes() {
+        return crashes;
+    }
+
+    MembershipCheck membership() {
+        return membership;
+    }
+
+    /** Marks a member's data as lost, as a server does, if that is why it stopped. Returns whether it is. */
+    boolean recordDataLoss(SimulatedNode node, @Nullable Throwable cause) {
+        for (Throwable why = cause; why != null; why = why.getCause()) {
+            if (why instanceof DataLossException
+                    || why instanceof WalCorruptionException
+                    || why instanceof StorageCorruptionException) {
+                if (losses.isIntact(node.id())) {
+                    world.violations().add("false alarm: member " + node.id() + " gave up intact data: " + why);
+                }
+                world.coverage().count(losses.isRolledBack(node.id()) ? "rollbacks detected" : "corruptions detected");
+                losses.forget(node);
+                hosts.of(node).ifPresent(Host::markLost);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** With the initial hash check, a member refuses to start while others differ from it, even if they are the corrupt ones. */
+    boolean excusesHalt(String reason) {
+        return world.coverage().of("silent corruptions") > 0 && reason.endsWith("found data inconsistency with peers");
+    }
+
+    /** Hashes cannot tell which member is right once a snapshot has copied the corruption. */
+    void installedSnapshot(MemberId member) {
+        if (Divergence.affects(world.fleet().find(member))) {
+            losses.exceed("a snapshot that spread silent corruption");
+        }
+    }
+
+    /** After the last fault, every host must become a serving voter with intact data, and every alarm must be cleared. */
+    void requireWholeCluster() {
+        faults.stop();
+        crashes.disarm();
+        hosts.inService().forEach(hosts::start);
+        for (long second = 0;
+                world.violations().isEmpty()
+                        && !(isWhole()
+                                && alarms.filter(list -> list.getAlarmsCount() == 0)
+                                        .isPresent());
+                second++) {
+            if (second == HEALING_LIMIT.toSeconds()) {
+                world.violations()
+                        .add("healing: " + HEALING_LIMIT.toMinutes() + " minutes after the last fault, "
+                                + (isWhole()
+                                        ? "the alarms are " + alarms.map(AlarmResponse::getAlarmsList)
+                                        : "the cluster is not whole: " + world.membership()));
+            }
+            alarms = Optional.empty();
+            if (isWhole()) {
+                listAlarms();
+            }
+            world.simulation().runFor(Duration.ofSeconds(1));
+        }
+    }
+
+    private void listAlarms() {
+        Reply<AlarmResponse> reply = Reply.of(answer -> alarms = Optional.of(answer), failure -> {});
+        world.root().call(world.fleet().nodes().get(0), AlarmRequest.getDefaultInstance(), reply);
+    }
+
+    private boolean isWhole() {
+        return !faults.isAnyLeaving()
+                && world.membership().members().size() == hosts.inService().size()
+                && hosts.inService().stream()
+                        .allMatch(
+                                host -> host.node().filter(this::isHealthyVoter).isPresent());
+    }
+
+    private boolean isHealthyVoter(SimulatedNode node) {
+        return node.isServing()
+                && world.membership().voters().contains(node.id())
+                && !losses.isRolledBack(node.id())
+                && !Divergence.affects(node);
+    }
+}

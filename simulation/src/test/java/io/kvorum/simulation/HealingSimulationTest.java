@@ -1,0 +1,99 @@
+package io.kvorum.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.simulation.Fault.Healing.Kind;
+import io.kvorum.simulation.FaultPlan.Event;
+import io.kvorum.simulation.node.Parts;
+import io.kvorum.tck.sim.disk.CrashLoss;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Clusters that lose disks, grow and shrink, and repair themselves. */
+@Tag("slow")
+class HealingSimulationTest {
+    private static final long BASE_SEED = Long.getLong("kvorum.sim.base", 20_261_226);
+    private static final long SEEDS = 40 * Long.getLong("kvorum.sim.times", 1);
+
+    private static final List<String> REQUIRED = List.of(
+            "wiped disks",
+            "wipes during the founding",
+            "rolled-back disks",
+            "rollbacks detected",
+            "damaged files",
+            "silent corruptions",
+            "corruptions detected",
+            "impostors",
+            "emptied majorities",
+            "members replaced",
+            "members that joined",
+            "members that left");
+
+    private static SimulationSettings quiet(int members, Parts parts) {
+        return SimulationSettings.of(members, parts)
+                .withSelfHealing()
+                .withDuration(Duration.ofMinutes(2))
+                .withFaultPause(Duration.ofSeconds(4))
+                .withClientPause(5_000);
+    }
+
+    @Test
+    void theClusterBecomesWholeAndLosesNothing() {
+        Coverage coverage = new Coverage();
+        for (long seed = BASE_SEED; seed < BASE_SEED + SEEDS; seed++) {
+            SimulationSettings settings = quiet(seed % 3 == 0 ? 5 : 3, DefaultParts.raft());
+            if (seed % 10 == 0) {
+                settings = settings.withDuration(Duration.ofSeconds(30)).withClientPause(60);
+            }
+            ClusterRun.Result result = new ClusterRun(seed, settings).run();
+            assertThat(result.violations())
+                    .as("seed %d:%n%s", seed, result.trace())
+                    .isEmpty();
+            coverage.addAll(result.coverage());
+        }
+        assertThat(Stream.concat(REQUIRED.stream(), Stream.of(JoinStep.values()).map(JoinStep::crashes)))
+                .as("reached, of%n%s", coverage.toText())
+                .allMatch(event -> coverage.of(event) > 0);
+        assertThat(coverage.of("runs without a verdict")).isLessThanOrEqualTo(SEEDS / 20);
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.kvorum.simulation.PlantedHealingBugs#all")
+    void aPlantedBugIsFound(PlantedHealingBugs.Bug bug) {
+        boolean found = LongStream.rangeClosed(1, bug.seeds())
+                .anyMatch(seed -> new ClusterRun(seed, quiet(3, bug.parts()))
+                        .run().violations().stream().anyMatch(violation -> violation.startsWith(bug.violation())));
+        assertThat(found).as("found within %d seeds", bug.seeds()).isTrue();
+    }
+
+    /** The documented limit: a rolled-back member and one that missed the writes elect a leader without them. */
+    @Test
+    void aRollbackThatNoLeaderSeesCanLoseAcknowledgedWrites() {
+        SimulationSettings settings = quiet(3, DefaultParts.raft())
+                .withDuration(Duration.ofSeconds(30))
+                .withClientPause(2_000);
+        FaultPlan plan = new FaultPlan(List.of(
+                new Event(Duration.ofSeconds(8), new Fault.Isolate(0, Duration.ofSeconds(10))),
+                new Event(Duration.ofSeconds(8), new Fault.Healing(Kind.ROLLBACK, 1, Duration.ofSeconds(10))),
+                new Event(Duration.ofSeconds(18), new Fault.Crash(2, CrashLoss.NOTHING, Duration.ofSeconds(10)))));
+
+        ClusterRun.Result result = new ClusterRun(1, settings, plan).run();
+
+        assertThat(result.trace()).contains("VIOLATION");
+        assertThat(result.coverage().of("runs without a verdict: a vote after an undetected rollback"))
+                .isOne();
+    }
+
+    @Test
+    void theSameSeedGivesTheSameRun() {
+        SimulationSettings settings = quiet(3, DefaultParts.raft());
+        assertThat(new ClusterRun(7, settings).run().digest())
+                .isEqualTo(new ClusterRun(7, settings).run().digest());
+    }
+}

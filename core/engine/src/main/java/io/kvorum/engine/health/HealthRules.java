@@ -69,7 +69,8 @@ record HealthRules(
         }
         // Raft's troubles would name the impaired members a second time.
         if (impaired.isEmpty() || !needsQuorum) {
-            troubles.forEach(trouble -> sentences.add("Consensus reports: " + trouble + "."));
+            troubles.forEach(
+                    trouble -> sentences.add("Consensus reports: " + trouble + (trouble.endsWith(".") ? "" : ".")));
         }
         return ClusterHealthResponse.newBuilder()
                 .setState(state)

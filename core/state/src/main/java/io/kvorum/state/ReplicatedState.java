@@ -5,7 +5,6 @@ import io.kvorum.api.answer.Header;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
-import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.SortedRows;
@@ -278,11 +277,6 @@ public final class ReplicatedState {
     /** The last applied entry, and the members after it. */
     public AppliedState applied() {
         return new AppliedState(applied.index(), applied.term(), cluster.membership());
-    }
-
-    /** The position of this state as exporters see it. */
-    public ExportPosition position() {
-        return new ExportPosition(applied.index(), applied.term(), keys.currentRevision(), applied.wallMilliseconds());
     }
 
     /** How far everything is applied and published. Any thread. */

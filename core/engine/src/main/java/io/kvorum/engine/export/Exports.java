@@ -5,6 +5,7 @@ import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.export.ExportPosition;
@@ -71,7 +72,7 @@ public final class Exports implements Component {
         this.self = self;
         this.state = state;
         this.channel = channel;
-        this.history = new ExportHistory(state.position(), settings.historyBytes());
+        this.history = new ExportHistory(position(state), settings.historyBytes());
         this.file = new PositionFile(settings.positions(), runtime.lane("export-positions", 16, LaneKind.WAITING));
         ExporterDriver.Shared shared =
                 new ExporterDriver.Shared(runtime, lane, state, history, this::barrier, this::announce, this::onIdle);
@@ -87,6 +88,12 @@ public final class Exports implements Component {
                         "kvorum_export_history_bytes",
                         "Memory used by entries retained for exporters.",
                         () -> historyBytes);
+    }
+
+    private static ExportPosition position(ReplicatedState state) {
+        AppliedState applied = state.applied();
+        return new ExportPosition(
+                applied.index(), applied.term(), state.keys().currentRevision(), state.wallMilliseconds());
     }
 
     /** Starts the periodic work. Called once, on the starting thread, before consensus starts. */
@@ -105,7 +112,7 @@ public final class Exports implements Component {
      * @param changes those of the current batch so far; an entry adds at most one revision
      */
     public void retain(CommittedEntry entry, List<RevisionChanges> changes) {
-        ExportPosition position = state.position();
+        ExportPosition position = position(state);
         List<Change> own = position.revision() > history.end().revision() && !changes.isEmpty()
                 ? changes.get(changes.size() - 1).changes()
                 : List.of();
@@ -122,7 +129,7 @@ public final class Exports implements Component {
 
     @Override
     public void onReset() {
-        history.reset(state.position());
+        history.reset(position(state));
     }
 
     @Override

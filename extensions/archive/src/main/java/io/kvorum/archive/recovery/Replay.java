@@ -136,7 +136,11 @@ public final class Replay {
 
     /** The state's position. */
     public ExportPosition position() {
-        return state.position();
+        return new ExportPosition(
+                state.applied().index(),
+                state.applied().term(),
+                state.keys().currentRevision(),
+                state.wallMilliseconds());
     }
 
     /** How many archived hashes have matched. */

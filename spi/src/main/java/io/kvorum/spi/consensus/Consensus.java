@@ -70,8 +70,6 @@ public interface Consensus extends AutoCloseable {
     /**
      * Whether the cluster needs a majority of its voting members to serve. If not, the server does not reject membership changes for
      * endangering a quorum. Constant, and available before {@link #start}.
-     *
-     * @since 1.4
      */
     default boolean needsQuorum() {
         return true;

@@ -21,8 +21,6 @@ public interface ConsensusContext {
     /**
      * The peer URLs that this process advertises, for an algorithm that adds its members itself. They may differ from those in the
      * membership.
-     *
-     * @since 1.4
      */
     default List<String> peerUrls() {
         return List.of();

@@ -33,8 +33,6 @@ public interface ConsensusFactory extends ComponentFactory<Consensus, ConsensusC
     /**
      * Whether {@code --auto-rejoin} and {@code --join} may be used. The algorithm must add a learner that is not running yet, accept two
      * members with the same peer URLs, and report the progress and last contact of each member in {@link ConsensusStatus#peers}.
-     *
-     * @since 1.4
      */
     default boolean supportsAutomaticJoin() {
         return false;
@@ -49,7 +47,6 @@ public interface ConsensusFactory extends ComponentFactory<Consensus, ConsensusC
      * @param mayFound whether to create the cluster if the external system has none
      * @return empty if the algorithm does not supply identities
      * @throws io.kvorum.spi.ComponentException if the external system is unavailable, or has no cluster and none may be created
-     * @since 1.4
      */
     default Optional<ExternalIdentity> identify(Config config, List<String> peerUrls, boolean mayFound) {
         return Optional.empty();

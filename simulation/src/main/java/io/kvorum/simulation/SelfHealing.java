@@ -105,6 +105,7 @@ final class SelfHealing {
     /** Hashes cannot tell which member is right once a snapshot has copied the corruption. */
     void installedSnapshot(MemberId member) {
         if (Divergence.affects(world.fleet().find(member))) {
+            losses.lose(member);
             losses.exceed("a snapshot that spread silent corruption");
         }
     }

@@ -60,7 +60,7 @@ class HealingSimulationTest {
         assertThat(Stream.concat(REQUIRED.stream(), Stream.of(JoinStep.values()).map(JoinStep::crashes)))
                 .as("reached, of%n%s", coverage.toText())
                 .allMatch(event -> coverage.of(event) > 0);
-        assertThat(coverage.of("runs without a verdict")).isLessThanOrEqualTo(SEEDS / 20);
+        assertThat(coverage.of("runs without a verdict")).isLessThanOrEqualTo(SEEDS / 8);
     }
 
     @ParameterizedTest

@@ -502,6 +502,8 @@
         <image.base>eclipse-temurin:25-jre</image.base>
         <image.base.amd64>${image.base}</image.base.amd64>
         <image.base.arm64>${image.base}</image.base.arm64>
+        <!-- A directory whose content becomes the image's plug-ins -->
+        <image.plugins>${project.basedir}/src/main/plugins</image.plugins>
       </properties>
       <build>
         <plugins>
@@ -535,6 +537,10 @@
                       <exclude>lib/prepared*</exclude>
                       <exclude>lib/prepared*/**</exclude>
                     </excludes>
+                  </path>
+                  <path>
+                    <from>${image.plugins}</from>
+                    <into>/opt/kvorum/plugins</into>
                   </path>
                   <path>
                     <from>${project.basedir}/src/main/image/root</from>

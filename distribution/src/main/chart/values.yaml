@@ -1,8 +1,14 @@
-# Number of members. To add one later, run "kvorumctl member add" with its name and peer URL, then increase this number and set
-# initialClusterState=existing.
+# README.md explains how these values work together.
+
+# Number of members. "helm upgrade" can change it in both directions; 0 stops the cluster and keeps its data.
 replicas: 3
-# What a member without data does: "new" bootstraps a cluster, "existing" joins the running one.
+# "existing" keeps members without data from founding a new cluster, even if all volumes are lost
 initialClusterState: new
+# A Secret whose entry "secret", of at least 16 characters, admits new members. Not needed with TLS between members. If empty, Helm
+# generates one, but "helm template" and Argo CD cannot.
+joinSecret: ""
+# Disables automatic joining, leaving and rejoining, so that members change only with "kvorumctl member"
+manualMembership: false
 
 image:
   repository: kvorum
@@ -11,10 +17,31 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Additional server flags, such as --auto-compaction-retention=1h
+# Additional server flags, such as --quota-backend-bytes=4294967296
 arguments: []
 # Additional JVM options. Without -Xmx, the heap can grow to half of the memory limit.
 javaOptions: ""
+
+# Discards old revisions. Without it, the history grows until a client compacts it or the quota is reached.
+autoCompaction:
+  # periodic or revision
+  mode: periodic
+  # History to keep: a duration such as 1h, or a number of revisions. Empty disables auto-compaction.
+  retention: ""
+
+auth:
+  # A Secret whose entry "password" is the password of the user root. Setting it enables authentication.
+  rootPasswordSecret: ""
+
+# Runs the members as stateless replicas on PostgreSQL. Needs an image with the journal plug-in.
+journal:
+  # jdbc:postgresql://HOST:PORT/DATABASE, without a password
+  url: ""
+  user: ""
+  # A Secret whose entry "password" is the user's password
+  passwordSecret: ""
+  # Must differ between clusters that share a database. Empty selects the server's default.
+  tablePrefix: ""
 
 resources:
   requests:
@@ -28,14 +55,40 @@ storage:
   # Empty selects the default StorageClass
   className: ""
 
-# Names of Secrets that contain tls.crt, tls.key and ca.crt. docs/packages.md lists the DNS names that the certificates need.
+# The Secrets contain tls.crt, tls.key and ca.crt.
 tls:
   # Enables TLS for client connections
   secret: ""
-  # Requires clients to present a certificate signed by ca.crt. Needs tls.secret.
+  # Requires clients to present a certificate signed by ca.crt. Needs tls.secret or tls.issuer.
   clientCertificates: false
   # Enables mutual TLS between members
   peerSecret: ""
+  # A cert-manager issuerRef, such as {name: ca, kind: Issuer}. Enables TLS for client connections, and fills tls.secret if that is set.
+  issuer: {}
+  # The same for TLS between members, and tls.peerSecret
+  peerIssuer: {}
+  # Additional DNS names in the certificate from tls.issuer
+  extraNames: []
+  # The client certificate and CA bundle with which the chart runs kvorumctl. Defaults to the members' own.
+  adminSecret: ""
+
+# The DNS domain of the Kubernetes cluster, for the names in certificates
+clusterDomain: cluster.local
+
+# The Service for clients
+service:
+  # ClusterIP if empty
+  type: ""
+  annotations: {}
+
+# Restricts incoming connections. Only members can reach the peer port.
+networkPolicy:
+  enabled: false
+  # NetworkPolicy peers that may reach the client port, such as [{podSelector: {matchLabels: {app: shop}}}]. Empty means all pods
+  # in the namespace.
+  clients: []
+  # The same for the metrics port
+  metrics: []
 
 # Continuous backup
 archive:
@@ -81,5 +134,30 @@ monitoring:
   # Labels by which Prometheus selects the ServiceMonitor
   labels: {}
 
+# These three also apply to the jobs
 nodeSelector: {}
 tolerations: []
+priorityClassName: ""
+
+affinity: {}
+# Empty spreads the members over nodes where possible. A constraint without labelSelector selects the members.
+topologySpreadConstraints: []
+
+# Annotations of the StatefulSet or Deployment
+annotations: {}
+podAnnotations: {}
+podLabels: {}
+
+# Added to the members' containers and pods, in the syntax of Kubernetes' env, envFrom, volumes and volumeMounts
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# The hooks that remove members and enable authentication
+jobs:
+  # For example, to disable the sidecar of a service mesh that would keep a job from completing
+  podAnnotations: {}
+  podLabels: {}
+  # Empty requests 100m of CPU and 256Mi of memory
+  resources: {}

@@ -1,7 +1,4 @@
-{{- /*
-"archive" and "restore.archive" describe an archive in the same way. Both are missing after "helm upgrade --reuse-values" from a chart
-that did not have them, so templates read them with "default dict".
-*/ -}}
+{{- /* "archive" and "restore.archive" describe an archive in the same way. */ -}}
 
 {{- /* Takes the name of the values, and the values. */ -}}
 {{- define "kvorum.archive.check" -}}
@@ -25,13 +22,13 @@ that did not have them, so templates read them with "default dict".
 - --archive-key-file=/keys/archive/key
 {{- end }}
 {{- with .retention }}
-- --archive-retention={{ . }}
+- {{ printf "--archive-retention=%s" . | quote }}
 {{- end }}
 {{- with .maxBytes }}
 - --archive-max-bytes={{ int64 . }}
 {{- end }}
 {{- with .previousCluster }}
-- --archive-previous-cluster={{ . }}
+- {{ printf "--archive-previous-cluster=%s" . | quote }}
 {{- end }}
 {{- end }}
 
@@ -48,5 +45,5 @@ that did not have them, so templates read them with "default dict".
 {{- end }}
 
 {{- define "kvorum.archive.keyVolume" -}}
-secret: {secretName: {{ .keySecret | quote }}, defaultMode: 0440, items: [{key: key, path: key}]}
+secret: {secretName: {{ include "kvorum.quoted" .keySecret }}, defaultMode: 0440, items: [{key: key, path: key}]}
 {{- end }}

@@ -1,28 +1,24 @@
-{{- if and .Values.tls.clientCertificates (ne (toString .Values.tls.clientCertificates) "false") (not .Values.tls.secret) }}
-{{- fail "tls.clientCertificates requires tls.secret: without it the members would serve plain HTTP to any client" }}
-{{- end }}
+{{- if not (include "kvorum.journal" .) }}
+{{- $name := include "kvorum.name" . }}
+{{- $automatic := include "kvorum.automatic" . }}
 {{- $archive := .Values.archive | default dict }}
 {{- $source := .Values.restore.archive | default dict }}
-{{- include "kvorum.archive.check" (list "archive" $archive) }}
-{{- include "kvorum.archive.check" (list "restore.archive" $source) }}
-{{- if and $source.url .Values.restore.volume }}
-{{- fail "set either restore.volume or restore.archive.url, not both" }}
-{{- end }}
-{{- if and $source.url (not (int64 $source.revision)) }}
-{{- fail "restore.archive.revision is required, so that all members restore the same state; 'kvorumutl archive list' shows the revisions" }}
-{{- end }}
 {{- /* A pod that lists the same claim in two volumes may never start. */}}
 {{- $sharesClaim := eq (toString $source.claimName) (toString $archive.claimName) }}
-{{- $guards := and (or .Values.restore.volume $source.url) (ne (toString .Values.initialClusterState) "existing") }}
-{{- $restores := and $guards .Release.IsInstall }}
+{{- $hasBackup := or .Values.restore.volume $source.url }}
+{{- $restores := and $hasBackup .Release.IsInstall (ne (toString .Values.initialClusterState) "existing") }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ include "kvorum.name" . }}
+  name: {{ $name }}
   labels:
     {{- include "kvorum.labels" . | nindent 4 }}
+  {{- with .Values.annotations }}
+  annotations:
+    {{- include "kvorum.textMap" . | nindent 4 }}
+  {{- end }}
 spec:
-  serviceName: {{ include "kvorum.name" . }}-members
+  serviceName: {{ $name }}-members
   replicas: {{ .Values.replicas }}
   # A member becomes ready only with a quorum, so the pods must start in parallel
   podManagementPolicy: Parallel
@@ -31,58 +27,29 @@ spec:
       {{- include "kvorum.selector" . | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "kvorum.labels" . | nindent 8 }}
+      {{- include "kvorum.member.metadata" . | nindent 6 }}
     spec:
-      {{- with .Values.serviceAccountName }}
-      serviceAccountName: {{ . | quote }}
-      {{- end }}
-      automountServiceAccountToken: false
-      terminationGracePeriodSeconds: 30
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              {{- include "kvorum.selector" . | nindent 14 }}
-      {{- if $guards }}
+      {{- include "kvorum.member.pod" . | nindent 6 }}
+      {{- if or $restores $automatic }}
       initContainers:
+      {{- end }}
+        {{- if $restores }}
         - name: restore
-          image: {{ include "kvorum.image" . }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- include "kvorum.container" . | nindent 10 }}
           command:
             - sh
             - -c
-            {{- if $restores }}
-            # This also runs when a pod has lost its volume, so all other members must first confirm that the member is new.
-            # The snapshot is restored into a separate directory, so that an interrupted restore is not mistaken for data.
+            # This also runs in a pod that has lost its volume or was added, so all other members must first confirm that the member
+            # is new. The snapshot is restored into a separate directory, so that an interrupted restore is not mistaken for data.
             - |
               [ -d /var/lib/kvorum/data ] && exit
               set -e
               snapshot=$1
               shift
-              /opt/kvorum/bin/kvorum await-founders "$@" --data-dir=/var/lib/kvorum/restored
+              if ! /opt/kvorum/bin/kvorum await-founders "$@" --data-dir=/var/lib/kvorum/restored; then
+                echo "Not restoring: this member can only get its data from the running cluster."
+                exit 0
+              fi
               rm -rf /var/lib/kvorum/restored
               {{- if $source.url }}
               rm -rf /var/lib/kvorum/replay
@@ -99,105 +66,74 @@ spec:
             # An archive is first replayed into a snapshot, so that "kvorum restore" applies all of the member's flags.
             - /var/lib/kvorum/replay/snapshot.db
             {{- else }}
-            - /restore/{{ .Values.restore.file }}
+            - {{ printf "/restore/%s" (include "kvorum.text" .Values.restore.file) | quote }}
             {{- end }}
-            {{- include "kvorum.arguments" . | nindent 12 }}
-            {{- else }}
-            # Starting empty would hide that the snapshot was not restored.
-            - |
-              [ -d /var/lib/kvorum/data ] && exit
-              echo "This member has no data, and {{ if $source.url }}restore.archive{{ else }}restore.volume{{ end }} applies only to helm install." >&2
-              echo "To join the running cluster, run kvorumctl member add and set initialClusterState=existing." >&2
-              echo "To restore the {{ if $source.url }}archive{{ else }}snapshot{{ end }}, uninstall the release, delete its volume claims and install it again." >&2
-              exit 1
-            {{- end }}
+            {{- include "kvorum.statefulSet.arguments" . | nindent 12 }}
           env:
-            {{- include "kvorum.environment" . | nindent 12 }}
-            {{- if and $restores $source.url }}
+            {{- include "kvorum.statefulSet.environment" . | nindent 12 }}
+            {{- if $source.url }}
             # Otherwise the replay would get only a quarter of the memory limit
             - {name: KVORUMUTL_JAVA_OPTS, value: {{ printf "-XX:MaxRAMPercentage=50 %v" (.Values.javaOptions | default "") | trim | quote }}}
             {{- end }}
-          {{- if and $restores $source.credentialsSecret }}
+          {{- if or $source.credentialsSecret .Values.extraEnvFrom }}
           envFrom:
-            - secretRef: {name: {{ $source.credentialsSecret | quote }}}
+            {{- with .Values.extraEnvFrom }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with $source.credentialsSecret }}
+            - secretRef: {name: {{ include "kvorum.quoted" . }}}
+            {{- end }}
           {{- end }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            {{- include "kvorum.confined" . | nindent 12 }}
           volumeMounts:
-            {{- include "kvorum.mounts" . | nindent 12 }}
-            {{- if and $restores .Values.restore.volume }}
+            {{- include "kvorum.member.mounts" . | nindent 12 }}
+            {{- if .Values.restore.volume }}
             - {name: restore, mountPath: /restore, readOnly: true}
             {{- end }}
-            {{- if and $restores $source.claimName }}
+            {{- if $source.claimName }}
             - {name: {{ ternary "archive" "restore" $sharesClaim }}, mountPath: /archive, readOnly: true}
             {{- end }}
-            {{- if and $restores $source.keySecret }}
+            {{- if $source.keySecret }}
             - {name: restore-key, mountPath: /keys/restore, readOnly: true}
             {{- end }}
-      {{- end }}
-      containers:
-        - name: kvorum
-          image: {{ include "kvorum.image" . }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          args:
-            {{- include "kvorum.arguments" . | nindent 12 }}
-          env:
-            {{- include "kvorum.environment" . | nindent 12 }}
-          {{- with $archive.credentialsSecret }}
-          envFrom:
-            - secretRef: {name: {{ . | quote }}}
-          {{- end }}
-          ports:
-            - {name: client, containerPort: 2379}
-            - {name: peer, containerPort: 2380}
-            - {name: metrics, containerPort: 2381}
-          # Allows 30 minutes to reach a quorum and catch up with the leader
-          startupProbe:
-            httpGet: {path: /readyz, port: metrics}
-            periodSeconds: 5
-            timeoutSeconds: 5
-            failureThreshold: 360
-          livenessProbe:
-            httpGet: {path: /livez, port: metrics}
-            periodSeconds: 10
-            timeoutSeconds: 10
-            failureThreshold: 6
-          readinessProbe:
-            httpGet: {path: /readyz, port: metrics}
-            periodSeconds: 5
-            timeoutSeconds: 5
+        {{- end }}
+        {{- if $automatic }}
+        - name: check-membership
+          {{- include "kvorum.admin.container" (list . "scripts/check-membership.sh") | nindent 10 }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            {{- include "kvorum.confined" . | nindent 12 }}
           volumeMounts:
-            {{- include "kvorum.mounts" . | nindent 12 }}
-            {{- if $archive.claimName }}
-            - {name: archive, mountPath: /archive}
+            - {name: data, mountPath: /var/lib/kvorum}
+            {{- if include "kvorum.clientSecret" . }}
+            - {name: admin-tls, mountPath: /tls/admin, readOnly: true}
             {{- end }}
-            {{- if $archive.keySecret }}
-            - {name: archive-key, mountPath: /keys/archive, readOnly: true}
+        {{- end }}
+      containers:
+        - name: kvorum
+          {{- include "kvorum.member.container" . | nindent 10 }}
+          args:
+            {{- /* With a backup, founding an empty cluster would hide that the backup was not restored. */}}
+            - --initial-cluster-state={{ if $hasBackup }}existing{{ else }}{{ .Values.initialClusterState }}{{ end }}
+            {{- include "kvorum.statefulSet.arguments" . | nindent 12 }}
+          env:
+            {{- if $automatic }}
+            # Variables instead of flags, because an older image ignores unknown variables
+            - {name: KVORUM_AUTO_REJOIN, value: "true"}
+            - name: KVORUM_JOIN
+              valueFrom:
+                configMapKeyRef: {name: {{ $name }}-members, key: peer-urls}
+            {{- if or .Values.joinSecret (not (include "kvorum.peerSecret" .)) }}
+            - name: KVORUM_JOIN_SECRET
+              valueFrom:
+                secretKeyRef: {name: {{ include "kvorum.quoted" (.Values.joinSecret | default (printf "%s-join" $name)) }}, key: secret, optional: {{ empty .Values.joinSecret }}}
             {{- end }}
+            {{- end }}
+            {{- include "kvorum.statefulSet.environment" . | nindent 12 }}
       volumes:
-        - name: temporary
-          emptyDir: {}
-        {{- with .Values.tls.secret }}
-        - name: client-tls
-          secret: {secretName: {{ . }}, defaultMode: 0440}
-        {{- end }}
-        {{- with .Values.tls.peerSecret }}
-        - name: peer-tls
-          secret: {secretName: {{ . }}, defaultMode: 0440}
-        {{- end }}
-        {{- with $archive.claimName }}
-        - name: archive
-          persistentVolumeClaim: {claimName: {{ . | quote }}}
-        {{- end }}
-        {{- if $archive.keySecret }}
-        - name: archive-key
-          {{ include "kvorum.archive.keyVolume" $archive }}
+        {{- include "kvorum.member.volumes" . | nindent 8 }}
+        {{- if and $automatic (include "kvorum.clientSecret" .) }}
+        {{- include "kvorum.admin.volume" . | nindent 8 }}
         {{- end }}
         {{- if and $restores .Values.restore.volume }}
         - name: restore
@@ -205,20 +141,37 @@ spec:
         {{- end }}
         {{- if and $restores $source.claimName (not $sharesClaim) }}
         - name: restore
-          persistentVolumeClaim: {claimName: {{ $source.claimName | quote }}, readOnly: true}
+          persistentVolumeClaim: {claimName: {{ include "kvorum.quoted" $source.claimName }}, readOnly: true}
         {{- end }}
         {{- if and $restores $source.keySecret }}
         - name: restore-key
           {{ include "kvorum.archive.keyVolume" $source }}
         {{- end }}
+  # Claims outlive their pods, so that scaling to 0 loses nothing
   volumeClaimTemplates:
     - metadata:
         name: data
       spec:
         accessModes: ["ReadWriteOnce"]
         {{- with .Values.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ include "kvorum.quoted" . }}
         {{- end }}
         resources:
           requests:
             storage: {{ .Values.storage.size }}
+{{- end }}
+
+{{- /* The flags of a member, also used for its restore. Kubernetes substitutes $(POD_NAME). */ -}}
+{{- define "kvorum.statefulSet.arguments" -}}
+- --initial-cluster-token={{ .Release.Namespace }}-{{ .Release.Name }}
+- --initial-advertise-peer-urls={{ include "kvorum.peerScheme" . }}://$(POD_NAME).{{ include "kvorum.domain" . }}:2380
+- --advertise-client-urls={{ include "kvorum.clientScheme" . }}://$(POD_NAME).{{ include "kvorum.domain" . }}:2379
+{{ include "kvorum.member.arguments" . }}
+{{- end }}
+
+{{- define "kvorum.statefulSet.environment" -}}
+- name: KVORUM_INITIAL_CLUSTER
+  valueFrom:
+    configMapKeyRef: {name: {{ include "kvorum.name" . }}-members, key: initial-cluster}
+{{ include "kvorum.member.environment" . }}
+{{- end }}

@@ -6,7 +6,7 @@ metadata:
   labels:
     {{- include "kvorum.labels" . | nindent 4 }}
     {{- with .Values.monitoring.labels }}
-    {{- toYaml . | nindent 4 }}
+    {{- include "kvorum.textMap" . | nindent 4 }}
     {{- end }}
 spec:
   selector:

@@ -5,7 +5,14 @@ metadata:
   name: {{ include "kvorum.name" . }}
   labels:
     {{- include "kvorum.labels" . | nindent 4 }}
+  {{- with (.Values.service | default dict).annotations }}
+  annotations:
+    {{- include "kvorum.textMap" . | nindent 4 }}
+  {{- end }}
 spec:
+  {{- with (.Values.service | default dict).type }}
+  type: {{ . }}
+  {{- end }}
   selector:
     {{- include "kvorum.selector" . | nindent 4 }}
   ports:

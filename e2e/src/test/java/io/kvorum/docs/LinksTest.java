@@ -27,7 +27,9 @@ final class LinksTest {
     @Test
     void everyLinkOfAPageLeadsToAFileAndAHeading() {
         List<String> broken = new ArrayList<>();
-        for (Page page : Page.all()) {
+        List<Page> pages = new ArrayList<>(Page.all());
+        pages.add(Page.of("distribution/src/main/chart/README.md"));
+        for (Page page : pages) {
             LINK.matcher(CODE.matcher(page.text()).replaceAll("")).results().forEach(link -> {
                 Path target =
                         link.group(1).isEmpty() ? page.file() : page.file().resolveSibling(link.group(1));

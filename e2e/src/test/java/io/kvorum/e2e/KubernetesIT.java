@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.e2e.packages.Chart;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
+import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -141,15 +144,58 @@ final class KubernetesIT {
     void theChartIsAcceptedWhereTheStrictestRulesForPodsHold() throws IOException {
         kubectl("create", "namespace", "strict");
         kubectl("label", "namespace", "strict", "pod-security.kubernetes.io/warn=restricted");
+        String antiAffinity = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]";
         Path objects = Chart.render(
                 directory,
                 "tls.secret=clients",
                 "tls.peerSecret=members",
                 "archive.url=file:///archive/a,archive.claimName=archive,archive.keySecret=key,archive.credentialsSecret=login",
-                "restore.volume.persistentVolumeClaim.claimName=backups");
+                "restore.volume.persistentVolumeClaim.claimName=backups",
+                "auth.rootPasswordSecret=root,networkPolicy.enabled=true,podAnnotations.port=2381,service.annotations.a=1",
+                antiAffinity + ".topologyKey=zone," + antiAffinity + ".labelSelector.matchLabels.app=other",
+                "topologySpreadConstraints[0].maxSkew=1,topologySpreadConstraints[0].topologyKey=zone",
+                "topologySpreadConstraints[0].whenUnsatisfiable=DoNotSchedule,extraEnvFrom[0].secretRef.name=more");
         assertThat(kubectl("apply", "--namespace=strict", "--filename=" + objects))
                 .contains("statefulset.apps/kvorum created", "poddisruptionbudget.policy/kvorum created")
+                .contains("job.batch/kvorum-scale-down created", "job.batch/kvorum-enable-auth created")
+                .contains("networkpolicy.networking.k8s.io/kvorum created")
                 .doesNotContain("Warning");
+        objects = Chart.render(directory, "journal.url=jdbc:postgresql://db/kvorum,journal.passwordSecret=database");
+        assertThat(kubectl("apply", "--namespace=strict", "--filename=" + objects))
+                .contains("deployment.apps/kvorum created")
+                .doesNotContain("Warning");
+    }
+
+    /** Hooks are disabled, because no node would run them. */
+    @Test
+    void aReleaseOfAnEarlierChartIsUpgradedAndKeepsItsJoinSecret() throws IOException {
+        Path earlier = Path.of("src/test/resources/packages/chart-2152e160.tgz").toAbsolutePath();
+        String chart = Chart.copy(directory).toString();
+        String[] joinSecret = {"get", "secret", "kvorum-join", "--namespace=helm", "--output=jsonpath={.data.secret}"};
+        helm(0, "install", "kvorum", earlier.toString(), "--create-namespace", "--set=storage.className=fast");
+
+        helm(0, "upgrade", "kvorum", chart, "--reuse-values");
+        String generated = kubectl(joinSecret);
+        assertThat(Base64.getDecoder().decode(generated)).hasSize(40);
+        helm(0, "upgrade", "kvorum", chart, "--reuse-values", "--set=replicas=5");
+        assertThat(kubectl(joinSecret)).isEqualTo(generated);
+
+        assertThat(helm(1, "upgrade", "kvorum", chart, "--set=journal.url=jdbc:postgresql://db/kvorum"))
+                .contains("journal.url cannot be added");
+        helm(0, "install", "first", chart, "--namespace=fresh", "--create-namespace");
+        kubectl("get", "secret", "first-kvorum-join", "--namespace=fresh");
+    }
+
+    private String helm(int expectedStatus, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(Programs.require("helm").toString(), "--namespace=helm"));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--no-hooks", "--kubeconfig=" + node.administrator()));
+        Map<String, String> cache =
+                Map.of("KUBECACHEDIR", directory.resolve("cache").toString());
+        try (ChildProcess helm = ChildProcess.start(command, directory, directory.resolve("helm.log"), cache)) {
+            assertThat(helm.exitStatus()).as(helm::log).isEqualTo(expectedStatus);
+            return helm.log();
+        }
     }
 
     @Test

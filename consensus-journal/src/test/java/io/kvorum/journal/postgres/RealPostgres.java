@@ -40,6 +40,7 @@ public final class RealPostgres implements AutoCloseable {
     private final Path programs;
     private final Path directory;
     private final int port = FreePorts.next();
+    private List<String> enterNamespace = List.of();
     private Optional<ChildProcess> server = Optional.empty();
 
     private RealPostgres(Path programs, Path directory) {
@@ -49,6 +50,25 @@ public final class RealPostgres implements AutoCloseable {
 
     /** Makes a database and starts its server; the calling test is skipped without the programs. */
     public static RealPostgres start() throws IOException {
+        RealPostgres postgres = initialize("unused");
+        postgres.restart();
+        return postgres;
+    }
+
+    /**
+     * Starts a server that listens on all addresses of a network namespace, and requires a password.
+     *
+     * @param enterNamespace the words to put before the server's command
+     */
+    public static RealPostgres startInNamespace(List<String> enterNamespace, String password) throws IOException {
+        RealPostgres postgres = initialize(password);
+        postgres.enterNamespace = enterNamespace;
+        Files.writeString(Path.of(postgres.data(), "pg_hba.conf"), "host all all all scram-sha-256\n");
+        postgres.restart();
+        return postgres;
+    }
+
+    private static RealPostgres initialize(String password) throws IOException {
         Optional<Path> programs = programs();
         assumeTrue(programs.isPresent(), "initdb and postgres are not installed (Debian: postgresql)");
         RealPostgres postgres = inNewDirectory(programs.get());
@@ -60,12 +80,12 @@ public final class RealPostgres implements AutoCloseable {
                         "-U",
                         "kvorum",
                         "--auth=trust",
+                        "--pwfile=" + Files.writeString(postgres.directory.resolve("password"), password),
                         "-E",
                         "UTF8",
                         "--locale=C",
                         "--no-sync"),
                 postgres.directory);
-        postgres.restart();
         return postgres;
     }
 
@@ -161,7 +181,8 @@ public final class RealPostgres implements AutoCloseable {
 
     /** PostgreSQL refuses to run as root. */
     private List<String> command(String program, String... arguments) {
-        List<String> command = new ArrayList<>(asPostgres());
+        List<String> command = new ArrayList<>(enterNamespace);
+        command.addAll(asPostgres());
         command.add(programs.resolve(program).toString());
         command.addAll(List.of(arguments));
         return command;
@@ -192,7 +213,7 @@ public final class RealPostgres implements AutoCloseable {
                         "-p",
                         String.valueOf(port),
                         "-c",
-                        "listen_addresses=127.0.0.1",
+                        "listen_addresses=" + (enterNamespace.isEmpty() ? "127.0.0.1" : "0.0.0.0"),
                         "-c",
                         "unix_socket_directories="),
                 directory,

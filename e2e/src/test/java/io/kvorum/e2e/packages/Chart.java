@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The Helm chart as it stands in the sources. */
 public final class Chart {
-    private static final Path SOURCES = Path.of("..", "distribution", "src", "main", "chart");
+    static final Path SOURCES = Path.of("..", "distribution", "src", "main", "chart");
 
     private Chart() {}
 
@@ -39,15 +39,7 @@ public final class Chart {
      */
     static Path template(Path directory, List<String> options) throws IOException {
         Path helm = Programs.require("helm");
-        Path chart = directory.resolve("chart");
-        Files.createDirectories(chart.resolve("templates"));
-        try (var files = Files.walk(SOURCES)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Files.writeString(
-                        chart.resolve(SOURCES.relativize(file).toString()),
-                        Files.readString(file).replace("${project.version}", "1.0.0"));
-            }
-        }
+        Path chart = copy(directory);
         List<String> command = new ArrayList<>(List.of(helm.toString(), "template", "kvorum", chart.toString()));
         command.addAll(options);
         Path objects = directory.resolve("objects.yaml");
@@ -57,5 +49,18 @@ public final class Chart {
             }
         }
         return objects;
+    }
+
+    /** Copies the chart below a directory with a version that Helm accepts, and returns the copy. */
+    public static Path copy(Path directory) throws IOException {
+        Path chart = directory.resolve("chart");
+        try (var files = Files.walk(SOURCES)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = chart.resolve(SOURCES.relativize(file).toString());
+                Files.createDirectories(copy.getParent());
+                Files.writeString(copy, Files.readString(file).replace("${project.version}", "1.0.0"));
+            }
+        }
+        return chart;
     }
 }

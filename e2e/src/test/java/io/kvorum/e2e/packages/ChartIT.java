@@ -2,179 +2,114 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.client.EtcdClient;
-import io.kvorum.e2e.Http;
-import io.kvorum.server.process.ServerProcess;
-import io.kvorum.tck.certificate.IssuedCertificate;
-import io.kvorum.tck.certificate.TestAuthority;
-import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of the chart's pods, with the certificates that {@code docs/packages.md} asks for. */
+/** Runs the chart's restores, with the certificates that its README asks for. */
 @OnRequest
 final class ChartIT {
-    private static final int MEMBERS = 3;
-    private static final String RESTORE = "--set=restore.volume.emptyDir.medium=Memory";
-    private static final String TLS = "--set=tls.secret=client,tls.clientCertificates=true,tls.peerSecret=peer";
-    private static final String SERVING = "serving client traffic";
-
-    private final TestAuthority authority = new TestAuthority("authority");
+    private static final String RESTORE = "restore.volume.persistentVolumeClaim.claimName=backups";
+    private static final String TLS = "tls.secret=kvorum-tls,tls.clientCertificates=true,tls.peerSecret=peer";
+    private static final String MEMBERS = "*.kvorum-members.default.svc";
+    private static final String WAITING = "waiting for the other founding members";
 
     @TempDir
     Path directory;
 
     @Test
-    void membersRestoreTheSnapshotAtInstallationAndNotAfterLosingAVolume() throws IOException {
-        writeSecret("client", "kvorum.default.svc", "*.kvorum-members.default.svc");
-        writeSecret("peer", "*.kvorum-members.default.svc");
-        Tree spec = podSpec(RESTORE, TLS);
-        try (ChartPods pods = new ChartPods(directory)) {
-            saveBackup(pods);
-            restoreOnlyTheFirstMember(pods, spec);
-            List<ChildProcess> members = new ArrayList<>();
-            for (int pod = 0; pod < MEMBERS; pod++) {
-                members.add(pods.startPod(spec, pod));
+    void membersRestoreTheSnapshotAtInstallationAndRejoinAfterLosingAVolume() throws IOException {
+        assertThat(Chart.SOURCES.resolve("README.md"))
+                .content()
+                .contains("`" + ChartRelease.SERVICE + "`", "`" + MEMBERS + "`");
+        try (ChartRelease release = new ChartRelease(directory)) {
+            saveBackup(release);
+            release.issue("kvorum-tls", ChartRelease.SERVICE, MEMBERS);
+            release.issue("peer", MEMBERS);
+            release.render(RESTORE, TLS, ChartScalingIT.PROMOTE_QUICKLY);
+            restoreOnlyTheFirstMember(release);
+            release.reconcile();
+            release.awaitReady();
+            for (int pod = 0; pod < 3; pod++) {
+                assertThat(release.ctl(pod, "get", "kept")).isEqualTo("kept\nyes\n");
             }
-            members.forEach(member -> awaitLog(member, SERVING));
-            for (int pod = 0; pod < MEMBERS; pod++) {
-                for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
-                    String url = "http://127.0.0.1:" + pods.port(pod, ChartPods.METRICS_PORT)
-                            + spec.text("containers", 0, probe, "httpGet", "path");
-                    assertThat(Http.get(url).statusCode()).as(probe).isEqualTo(200);
-                }
-                assertThat(ctl(pods, ChartPods.host(pod), pod, "get", "kept")).isEqualTo("kept\nyes\n");
-            }
-            assertThat(ctl(pods, "kvorum.default.svc", 0, "member", "list")).hasLineCount(MEMBERS);
+            release.ctl(0, "put", "kept", "newer");
 
             // No helm upgrade follows, and no member is up to say that the cluster exists.
-            members.forEach(ChildProcess::stop);
-            pods.loseVolume(2);
-            ChildProcess init = pods.startInitContainer(spec, 2);
-            awaitLog(init, "waiting for the other founding members");
-            pods.startPod(spec, 0);
+            release.deletePod(0);
+            release.deletePod(1);
+            release.deletePodAndVolume(2);
+            Pod emptied = release.createPod(2);
+            release.await(() -> emptied.log().contains(WAITING));
+            release.reconcile();
+            release.awaitReady();
 
-            assertThat(init.exitStatus()).as(init.log()).isOne();
-            assertThat(init.log()).contains("kvorum-2 has already run in this cluster", "member remove");
-            assertThat(pods.volume(2).resolve("data")).doesNotExist();
+            assertThat(emptied.log()).contains("Not restoring").doesNotContain("restored /restore/backup.db");
+            assertThat(release.ctl(2, "get", "kept", "--consistency=s")).isEqualTo("kept\nnewer\n");
         }
     }
 
     @Test
-    void afterAnUpgradeAMemberWithoutDataNeitherRestoresNorStartsEmpty() throws IOException {
-        Tree spec = podSpec(RESTORE, "--is-upgrade", "--set=replicas=4");
-        try (ChartPods pods = new ChartPods(directory)) {
-            ChildProcess added = pods.startInitContainer(spec, 3);
-            assertThat(added.exitStatus()).isOne();
-            assertThat(added.log()).contains("restore.volume applies only to helm install");
-
-            Files.createDirectories(pods.volume(0).resolve("data"));
-            assertThat(pods.startInitContainer(spec, 0).exitStatus()).isZero();
-        }
-    }
-
-    @Test
-    void aClusterIsInstalledFromTheArchiveOfALostOne() throws IOException {
-        for (String secret : List.of("archive", "restore")) {
-            Files.writeString(
-                    Files.createDirectories(directory.resolve("keys").resolve(secret))
-                            .resolve("key"),
-                    "ab".repeat(32));
-        }
-        String archive =
-                "--set=replicas=1,archive.url=file:///archive/a,archive.claimName=backups,archive.keySecret=key";
-        String source = "--set=restore.archive.url=file:///archive/a,restore.archive.claimName=backups,"
+    void aClusterIsInstalledFromTheArchiveOfALostOneAndGrows() throws IOException {
+        String archive = "replicas=1,archive.url=file:///archive/a,archive.claimName=backups,archive.keySecret=key";
+        String source = "restore.archive.url=file:///archive/a,restore.archive.claimName=backups,"
                 + "restore.archive.keySecret=key,restore.archive.revision=";
-        try (ChartPods pods = new ChartPods(directory)) {
-            String endpoint = "http://127.0.0.1:" + pods.port(0, ChartPods.CLIENT_PORT);
-            ChildProcess lost = pods.startPod(podSpec(archive), 0);
-            awaitLog(lost, SERVING);
-            awaitLog(lost, "starting timeline 1-");
-            try (EtcdClient client = EtcdClient.of(endpoint)) {
-                client.put("kept", "yes");
-                client.put("kept", "no");
-            }
-            lost.stop();
-            pods.loseVolume(0);
+        try (ChartRelease release = new ChartRelease(directory)) {
+            Files.writeString(release.resources.secret("key", "key"), "ab".repeat(32));
+            Files.writeString(release.resources.secret("kvorum-join", "secret"), "0123456789abcdef");
+            release.install(archive);
+            release.await(() -> release.pod(0).log().contains("starting timeline 1-"));
+            release.ctl(0, "put", "kept", "yes");
+            release.ctl(0, "put", "kept", "no");
+            release.pod(0).terminate();
+            release.deletePodAndVolume(0);
 
-            ChildProcess failed = pods.startInitContainer(podSpec(archive, source + 4), 0);
-            assertThat(failed.exitStatus()).isOne();
+            release.render(archive, source + 4);
+            Pod failed = release.createPod(0);
+            failed.advance();
+            assertThat(ChartRelease.awaitExit(failed)).isOne();
             assertThat(failed.log()).contains("revision 4 is not in the archive");
+            release.deletePod(0);
 
-            ChildProcess restored = pods.startPod(podSpec(archive, source + 2), 0);
-            awaitLog(restored, SERVING);
-            awaitLog(restored, "starting timeline 2-");
-            try (EtcdClient client = EtcdClient.of(endpoint)) {
-                assertThat(client.get("kept")).contains("yes");
-            }
-            assertThat(output(pods.startClient(List.of("--endpoints=" + endpoint, "get", "kept", "-w", "fields"))))
-                    .contains("\"Revision\" : 1000000002");
-            assertThat(pods.volume(0).toFile().list()).containsExactly("data");
+            // Starting empty would hide that nothing was restored.
+            release.beginUpgrade().forEach(ChartRelease::requireSuccess);
+            Pod empty = release.createPod(0);
+            release.await(() -> empty.log().contains("cannot fetch cluster info"));
+            assertThat(ChartRelease.awaitExit(empty)).isOne();
+            release.deletePodAndVolume(0);
+
+            release.install(archive, source + 2, ChartScalingIT.PROMOTE_QUICKLY);
+            release.await(() -> release.pod(0).log().contains("starting timeline 2-"));
+            assertThat(release.volume(0).toFile().list()).containsExactly("data");
+
+            release.upgrade("replicas=3");
+            assertThat(release.ctl(2, "get", "kept", "-w", "fields"))
+                    .contains("\"Revision\" : 1000000002", "\"Value\" : \"yes\"");
         }
     }
 
     /** The others must then get their confirmation from a member that runs without a quorum. */
-    private static void restoreOnlyTheFirstMember(ChartPods pods, Tree spec) throws IOException {
-        ChildProcess first = pods.startInitContainer(spec, 0);
-        ChildProcess second = pods.startInitContainer(spec, 1);
-        awaitLog(first, "peer-urls=[https://" + ChartPods.host(2) + ":" + pods.port(2, ChartPods.PEER_PORT) + "]");
-        ChartPods.kill(second);
-        ChildProcess third = pods.startInitContainer(spec, 2);
-        assertThat(first.exitStatus()).as(first::log).isZero();
-        ChartPods.kill(third);
+    private static void restoreOnlyTheFirstMember(ChartRelease release) throws IOException {
+        Pod first = release.createPod(0);
+        release.createPod(1);
+        release.await(() -> first.log().contains("peer-urls=[https://" + release.host(2) + ":2380]"));
+        ChildProcess restore = first.current();
+        release.deletePod(1);
+        release.createPod(2);
+        release.await(() -> !restore.isAlive());
+        assertThat(restore.log()).contains("restored /restore/backup.db");
+        release.deletePod(2);
     }
 
-    private Tree podSpec(String... options) throws IOException {
-        return Chart.podSpec(directory, options);
-    }
-
-    private static void awaitLog(ChildProcess process, String text) {
-        Await.answer(Duration.ofMinutes(3), process::log, () -> {
-            assertThat(process.isAlive()).as(process::log).isTrue();
-            return Optional.of(process.log()).filter(log -> log.contains(text));
-        });
-    }
-
-    /** Writes the files as Kubernetes mounts a secret. */
-    private void writeSecret(String name, String... hosts) throws IOException {
-        assertThat(Files.readString(Path.of("../docs/packages.md")))
-                .contains(List.of(hosts).stream().map(host -> "`" + host + "`").toList());
-        Path folder = Files.createDirectories(directory.resolve("tls").resolve(name));
-        authority.own().writeCertificate(folder.resolve("ca.crt"));
-        IssuedCertificate issued = authority.issue(name, hosts);
-        issued.writeCertificate(folder.resolve("tls.crt"));
-        issued.writeKey(folder.resolve("tls.key"));
-    }
-
-    private void saveBackup(ChartPods pods) throws IOException {
-        try (ServerProcess server = ServerProcess.in(Files.createDirectory(directory.resolve("saved")))
-                        .start();
-                EtcdClient client = EtcdClient.of(server.endpoint())) {
-            client.put("kept", "yes");
-            output(pods.startClient(List.of("--endpoints=" + server.endpoint(), "snapshot", "save", "backup.db")));
-        }
-    }
-
-    private static String ctl(ChartPods pods, String host, int pod, String... command) {
-        List<String> arguments = new ArrayList<>(List.of(
-                "--endpoints=https://" + host + ":" + pods.port(pod, ChartPods.CLIENT_PORT),
-                "--cacert=tls/client/ca.crt",
-                "--cert=tls/client/tls.crt",
-                "--key=tls/client/tls.key"));
-        arguments.addAll(List.of(command));
-        return output(pods.startClient(arguments));
-    }
-
-    private static String output(ChildProcess process) {
-        assertThat(process.exitStatus()).as(process::log).isZero();
-        return process.log();
+    private static void saveBackup(ChartRelease release) throws IOException {
+        release.install(
+                "replicas=1,extraVolumes[0].name=backups,extraVolumes[0].persistentVolumeClaim.claimName=backups",
+                "extraVolumeMounts[0].name=backups,extraVolumeMounts[0].mountPath=/backups");
+        release.ctl(0, "put", "kept", "yes");
+        release.ctl(0, "snapshot", "save", "/backups/backup.db");
+        release.deletePodAndVolume(0);
     }
 }

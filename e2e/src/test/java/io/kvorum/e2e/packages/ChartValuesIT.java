@@ -42,7 +42,13 @@ final class ChartValuesIT {
                 "archive=s3://backups",
                 "archive.retention=7",
                 "archive.maxBytes=1Gi",
-                "restore.archive.revision=latest"
+                "restore.archive.revision=latest",
+                "autoCompaction.mode=daily",
+                "autoCompaction.retention=7d",
+                "journal.url=postgres://db/kvorum",
+                "networkPolicy.enabled=yes",
+                "tls.issuer=ca",
+                "extraEnv[0].value=1"
             })
     void theSchemaRejectsValuesThatCannotWork(String value) {
         assertThatThrownBy(() -> Chart.render(directory, value)).hasMessageContaining("schema");
@@ -73,7 +79,7 @@ final class ChartValuesIT {
     @Test
     void aMemberThatJoinsDoesNotRestore() throws IOException {
         Path objects = Chart.render(directory, "restore.volume.emptyDir.medium=Memory", "initialClusterState=existing");
-        assertThat(objects).content().doesNotContain("initContainers").doesNotContain("name: restore");
+        assertThat(objects).content().doesNotContain("name: restore");
     }
 
     @ParameterizedTest
@@ -86,8 +92,12 @@ final class ChartValuesIT {
             restore.archive.url=file:///archive/a,restore.archive.revision=5 | restore.archive.claimName
             restore.archive.url=s3://backups | restore.archive.revision is required
             restore.archive.url=s3://backups,restore.volume.emptyDir.medium=Memory | not both
+            auth.rootPassword=secret | set auth.rootPasswordSecret
+            journal.user=kvorum | journal.url is missing
+            journal.url=jdbc:postgresql://db/k?password=x | set journal.passwordSecret instead
+            journal.url=jdbc:postgresql://db/k,restore.volume.emptyDir.medium=Memory | cannot be combined with journal.url
             """)
-    void archiveValuesThatCannotWorkAreRejected(String values, String message) {
+    void combinationsThatCannotWorkAreRejected(String values, String message) {
         assertThatThrownBy(() -> Chart.render(directory, values)).hasMessageContaining(message);
     }
 
@@ -135,7 +145,7 @@ final class ChartValuesIT {
                 .doesNotContain("old-", "s3://old", "restore-key");
         assertThat(podSpec("--values=" + values, "--set=initialClusterState=existing")
                         .text())
-                .doesNotContain("old-", "initContainers");
+                .doesNotContain("old-", "name=restore");
     }
 
     @ParameterizedTest
@@ -154,6 +164,84 @@ final class ChartValuesIT {
                 .isEqualTo(Map.of("name", volume, "mountPath", "/archive", "readOnly", true));
         assertThat(spec.at("containers", 0, "volumeMounts", 2).root())
                 .isEqualTo(Map.of("name", "archive", "mountPath", "/archive"));
+    }
+
+    @Test
+    void scalingLeavesThePodTemplateUnchanged() throws IOException {
+        assertThat(podSpec("--set=replicas=5", "--is-upgrade")).isEqualTo(podSpec());
+    }
+
+    /** GitOps tools compare each rendering with the last one. */
+    @Test
+    void withoutAnApiServerNoRandomSecretIsRendered() throws IOException {
+        assertThat(Chart.render(directory)).content().doesNotContain("kind: Secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            arguments={--consensus=raft} | true
+            arguments={--consensus-raft-pending-bytes-max=1m} | true
+            arguments={--consensus=ratis} | false
+            arguments={--consensus,journal} | false
+            arguments={--peer-transport=none} | false
+            manualMembership=true | false
+            """)
+    void membershipIsAutomaticOnlyWithTheDefaultConsensus(String value, boolean automatic) throws IOException {
+        String objects = Files.readString(Chart.render(directory, value));
+        assertThat(List.of("KVORUM_AUTO_REJOIN", "KVORUM_JOIN", "check-membership", "kind: Job"))
+                .allMatch(text -> objects.contains(text) == automatic);
+    }
+
+    @Test
+    void valuesThatLookLikeNumbersOrYamlStayText() throws IOException {
+        Path values = Files.writeString(directory.resolve("values.yaml"), """
+                podAnnotations: {scrape: true, port: 2381, large: 10000000, note: "a: b # c"}
+                podLabels: {team: 7, app.kubernetes.io/name: other}
+                extraEnv: [{name: LIMIT, value: 1000000}, {name: FLAG, value: false}, {name: EMPTY}]
+                autoCompaction: {mode: revision, retention: 1000000}
+                arguments: [--max-txn-ops, 256]
+                tls: {secret: "0123"}
+                """);
+        Tree template = Tree.read(Chart.template(directory, List.of("--values=" + values)), "StatefulSet")
+                .at("spec", "template");
+        assertThat(template.at("metadata", "annotations").root())
+                .isEqualTo(Map.of("scrape", "true", "port", "2381", "large", "10000000", "note", "a: b # c"));
+        assertThat(template.at("metadata", "labels", "team").root()).isEqualTo("7");
+        assertThat(template.text("metadata", "labels", "app.kubernetes.io/name"))
+                .isEqualTo("kvorum");
+        Tree member = template.at("spec", "containers", 0);
+        assertThat(List.of("LIMIT", "FLAG", "EMPTY"))
+                .map(name -> member.named("env", name).at("value").root())
+                .containsExactly("1000000", "false", "");
+        assertThat(member.items("args"))
+                .map(Tree::root)
+                .endsWith(
+                        "--auto-compaction-mode=revision",
+                        "--auto-compaction-retention=1000000",
+                        "--max-txn-ops",
+                        "256");
+        assertThat(template.at("spec").named("volumes", "client-tls").text("secret", "secretName"))
+                .isEqualTo("0123");
+    }
+
+    @Test
+    void onlyMembersReachThePeerPortAndJobsAreNoMembers() throws IOException {
+        Path objects = Chart.render(
+                directory, "networkPolicy.enabled=true", "networkPolicy.clients[0].podSelector.matchLabels.app=shop");
+        Tree members = Tree.read(objects, "Service").at("spec", "selector");
+        Tree jobs = Tree.read(objects, "Job").at("spec", "template", "metadata", "labels");
+        assertThat(jobs.text("app.kubernetes.io/name")).isNotEqualTo(members.text("app.kubernetes.io/name"));
+
+        List<Tree> rules = Tree.read(objects, "NetworkPolicy").at("spec").items("ingress");
+        assertThat(rules)
+                .map(rule -> rule.text("ports"))
+                .containsExactly("[{port=2379}, {port=2380}]", "[{port=2379}]", "[{port=2381}]");
+        assertThat(rules.get(0).items("from"))
+                .map(peer -> peer.at("podSelector", "matchLabels"))
+                .containsExactly(members);
+        assertThat(rules.get(1).items("from"))
+                .map(peer -> peer.at("podSelector", "matchLabels"))
+                .containsExactly(jobs, new Tree(Map.of("app", "shop")));
     }
 
     private Tree podSpec(String... options) throws IOException {

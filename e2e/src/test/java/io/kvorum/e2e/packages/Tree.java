@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.StreamSupport;
 import org.yaml.snakeyaml.Yaml;
 
@@ -19,13 +20,19 @@ record Tree(Object root) {
 
     /** The object of a kind, of several in one file. */
     static Tree read(Path file, String kind) throws IOException {
+        return readAll(file).stream()
+                .filter(object -> object.text("kind").equals(kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** All objects in a file of manifests. */
+    static List<Tree> readAll(Path file) throws IOException {
         try (Reader reader = Files.newBufferedReader(file)) {
             return StreamSupport.stream(new Yaml().loadAll(reader).spliterator(), false)
+                    .filter(Objects::nonNull)
                     .map(Tree::new)
-                    .filter(object ->
-                            object.root() != null && object.text("kind").equals(kind))
-                    .findFirst()
-                    .orElseThrow();
+                    .toList();
         }
     }
 
@@ -43,5 +50,27 @@ record Tree(Object root) {
 
     List<String> texts(Object... path) {
         return ((List<?>) at(path).root()).stream().map(String::valueOf).toList();
+    }
+
+    boolean has(String key) {
+        return at(key).root() != null;
+    }
+
+    /** The elements of a list; empty if it is missing. */
+    List<Tree> items(String key) {
+        return has(key) ? ((List<?>) at(key).root()).stream().map(Tree::new).toList() : List.of();
+    }
+
+    /** The element of a list that has this {@code name}. */
+    Tree named(String key, String name) {
+        return items(key).stream()
+                .filter(item -> item.text("name").equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    List<String> keys(String key) {
+        return ((Map<?, ?>) at(key).root())
+                .keySet().stream().map(String::valueOf).toList();
     }
 }

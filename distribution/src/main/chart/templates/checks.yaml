@@ -1,0 +1,33 @@
+{{- /* Rejects combinations of values that the schema cannot express. Renders nothing. */ -}}
+{{- if and .Values.tls.clientCertificates (ne (toString .Values.tls.clientCertificates) "false") (not (include "kvorum.clientSecret" .)) }}
+{{- fail "tls.clientCertificates requires tls.secret or tls.issuer: without TLS the members would serve plain HTTP to any client" }}
+{{- end }}
+
+{{- if (.Values.auth | default dict).rootPassword }}
+{{- fail "auth.rootPassword would have no effect; put the password into a Secret, and set auth.rootPasswordSecret" }}
+{{- end }}
+
+{{- $source := .Values.restore.archive | default dict }}
+{{- include "kvorum.archive.check" (list "archive" (.Values.archive | default dict)) }}
+{{- include "kvorum.archive.check" (list "restore.archive" $source) }}
+{{- if and $source.url .Values.restore.volume }}
+{{- fail "set either restore.volume or restore.archive.url, not both" }}
+{{- end }}
+{{- if and $source.url (not (int64 $source.revision)) }}
+{{- fail "restore.archive.revision is required, so that all members restore the same state; 'kvorumutl archive list' shows the revisions" }}
+{{- end }}
+
+{{- $journal := .Values.journal | default dict }}
+{{- if $journal.url }}
+{{- if regexMatch "(?i)[?&](ssl)?password=" $journal.url }}
+{{- fail "journal.url must not contain a password, which the manifests would expose; set journal.passwordSecret instead" }}
+{{- end }}
+{{- if or .Values.restore.volume $source.url }}
+{{- fail "restore cannot be combined with journal.url; restore the PostgreSQL database instead" }}
+{{- end }}
+{{- else if or $journal.user $journal.passwordSecret $journal.tablePrefix }}
+{{- fail "journal.url is missing, so the other values under journal would have no effect" }}
+{{- end }}
+{{- if and .Release.IsUpgrade (lookup "apps/v1" (ternary "Deployment" "StatefulSet" (empty $journal.url)) .Release.Namespace (include "kvorum.name" .)) }}
+{{- fail "journal.url cannot be added to or removed from a release, because the members would start without their data; install a new release" }}
+{{- end }}

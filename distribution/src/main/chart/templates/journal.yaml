@@ -1,0 +1,66 @@
+{{- if include "kvorum.journal" . }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ include "kvorum.name" . }}
+  labels:
+    {{- include "kvorum.labels" . | nindent 4 }}
+  {{- with .Values.annotations }}
+  annotations:
+    {{- include "kvorum.textMap" . | nindent 4 }}
+  {{- end }}
+spec:
+  replicas: {{ .Values.replicas }}
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector:
+    matchLabels:
+      {{- include "kvorum.selector" . | nindent 6 }}
+  template:
+    metadata:
+      {{- include "kvorum.member.metadata" . | nindent 6 }}
+    spec:
+      {{- include "kvorum.member.pod" . | nindent 6 }}
+      containers:
+        - name: kvorum
+          {{- include "kvorum.member.container" . | nindent 10 }}
+          command:
+            - sh
+            - -c
+            - |
+              {{- if or (include "kvorum.clientSecret" .) (include "kvorum.peerSecret" .) }}
+              # Certificates cannot list pod addresses. This name, which CoreDNS gives the pod, matches their wildcard.
+              host=$(echo "$POD_IP" | tr .: --).{{ include "kvorum.domain" . }}
+              {{- else }}
+              case $POD_IP in *:*) host="[$POD_IP]" ;; *) host=$POD_IP ;; esac
+              {{- end }}
+              exec /opt/kvorum/bin/kvorum "--initial-advertise-peer-urls={{ include "kvorum.peerScheme" . }}://$host:2380" \
+                "--advertise-client-urls={{ include "kvorum.clientScheme" . }}://$host:2379" "$@"
+            - kvorum
+          args:
+            - --consensus=journal
+            - --storage=memory
+            - {{ printf "--consensus-journal-url=%s" .Values.journal.url | quote }}
+            {{- with .Values.journal.user }}
+            - {{ printf "--consensus-journal-user=%s" (include "kvorum.text" .) | quote }}
+            {{- end }}
+            {{- with .Values.journal.tablePrefix }}
+            - {{ printf "--consensus-journal-table-prefix=%s" . | quote }}
+            {{- end }}
+            {{- include "kvorum.member.arguments" . | nindent 12 }}
+          env:
+            - name: POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+            {{- with .Values.journal.passwordSecret }}
+            - name: KVORUM_CONSENSUS_JOURNAL_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: {{ include "kvorum.quoted" . }}, key: password}
+            {{- end }}
+            {{- include "kvorum.member.environment" . | nindent 12 }}
+      volumes:
+        - name: data
+          emptyDir: {}
+        {{- include "kvorum.member.volumes" . | nindent 8 }}
+{{- end }}

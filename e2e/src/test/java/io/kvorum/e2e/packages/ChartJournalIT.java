@@ -1,0 +1,52 @@
+package io.kvorum.e2e.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.journal.postgres.RealPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the pods of the chart's Deployment against a PostgreSQL that requires a password. */
+@OnRequest
+final class ChartJournalIT {
+    private static final String PASSWORD = "p&ss word";
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tls.secret=", "tls.issuer.name=ca,tls.peerIssuer.name=ca"})
+    void newReplicasHaveTheDataOfDeletedOnes(String tls) throws IOException {
+        try (ChartRelease release = new ChartRelease(directory);
+                RealPostgres postgres =
+                        RealPostgres.startInNamespace(release.network.bridge().enter(), PASSWORD)) {
+            installPlugin(release.resources.plugins().resolve("journal"));
+            Files.writeString(release.resources.secret("database", "password"), PASSWORD);
+            String url = postgres.url().replace("127.0.0.1", PodNetwork.BRIDGE).replaceFirst("\\?.*", "");
+
+            release.install("replicas=2,journal.user=kvorum,journal.passwordSecret=database,journal.url=" + url, tls);
+            // One of the two writes is forwarded to the leader.
+            release.ctl(0, "put", "a", "1");
+            release.ctl(1, "put", "b", "2");
+            assertThat(release.ctl(0, "member", "list")).hasLineCount(2);
+
+            release.upgrade("replicas=0");
+            release.upgrade("replicas=1");
+            assertThat(release.ctl(0, "get", "a", "c")).isEqualTo("a\n1\nb\n2\n");
+        }
+    }
+
+    private static void installPlugin(Path target) throws IOException {
+        Files.createDirectory(target);
+        try (Stream<Path> jars = Files.list(Path.of("../consensus-journal/target/plugin"))) {
+            for (Path jar : jars.toList()) {
+                Files.copy(jar, target.resolve(jar.getFileName()));
+            }
+        }
+    }
+}

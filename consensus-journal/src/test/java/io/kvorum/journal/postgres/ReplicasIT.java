@@ -2,6 +2,8 @@ package io.kvorum.journal.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.api.etcdserverpb.MemberAddRequest;
 import io.kvorum.api.etcdserverpb.MemberListRequest;
@@ -64,6 +66,12 @@ final class ReplicasIT {
         first.awaitServing();
         second.awaitServing();
         awaitMembers(first, first, second);
+        long lease;
+        try (EtcdClient client = first.client()) {
+            lease = client.lease()
+                    .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3600).build())
+                    .getID();
+        }
         MemberProcess successor = process("default", "memory").atPeerUrlOf(second);
         MemberProcess last = process("default", "memory");
         try (Writers writers = new Writers(List.of(first.endpoint(), second.endpoint(), last.endpoint()))) {
@@ -98,6 +106,15 @@ final class ReplicasIT {
             writers.verify(List.of(last.endpoint(), second.endpoint()));
         }
         postgres.awaitResult("SELECT count(*) FROM " + prefix + "_members", "2");
+        try (EtcdClient client = last.client()) {
+            assertThat(client.lease()
+                            .leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder()
+                                    .setID(lease)
+                                    .build())
+                            .getTTL())
+                    .as("time to live of a lease that a replica granted before all of them were replaced")
+                    .isPositive();
+        }
     }
 
     @Test

@@ -20,6 +20,11 @@ class MemoryPeerContractTest extends PeerTransportContract {
     }
 
     @Override
+    protected boolean listensWithoutCluster() {
+        return true;
+    }
+
+    @Override
     protected String listenUrl(int member) {
         return "memory://member" + member;
     }

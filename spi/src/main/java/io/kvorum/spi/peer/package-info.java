@@ -14,6 +14,8 @@
  * <tr><td>PEER-6</td><td>A call ends as an answer, as unreachable (certainly not handled) or as unknown.</td></tr>
  * <tr><td>PEER-7</td><td>A member that is not where the membership says is found where it advertises to be, as soon as it
  * has reached this one: what was committed last may be known to neither of them.</td></tr>
+ * <tr><td>PEER-8</td><td>Optional, and needed for {@code --auto-rejoin} and {@code --join}: a transport without a cluster ID listens too,
+ * and accepts calls on the {@code members} channel from members and non-members, but none on {@code raft}.</td></tr>
  * </table>
  */
 package io.kvorum.spi.peer;

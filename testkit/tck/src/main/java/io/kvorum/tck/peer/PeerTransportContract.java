@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What every peer transport does (PEER-1 to PEER-7), as far as it shows in one process. Extend it, name your factory, and
+ * What every peer transport does (PEER-1 to PEER-8), as far as it shows in one process. Extend it, name your factory, and
  * run it.
  *
  * <p>An instance serves one test; {@link #factory()} is called once for it.
@@ -76,6 +76,11 @@ public abstract class PeerTransportContract {
     /** Whether every message of a living connection arrives, once, as long as queues are not full. */
     protected boolean lossless() {
         return true;
+    }
+
+    /** Whether the transport follows PEER-8, which {@code --auto-rejoin} and {@code --join} need. */
+    protected boolean listensWithoutCluster() {
+        return false;
     }
 
     private static final long CLUSTER = 0xc1;
@@ -380,5 +385,20 @@ public abstract class PeerTransportContract {
         connect(moved, stays);
         connect(stays, moved);
         assertThat(moved.messages()).contains("1:hello");
+    }
+
+    @Test
+    void optional_peer8_aProcessWithoutAClusterAcceptsCallsOnTheMembersChannel() {
+        assumeTrue(listensWithoutCluster(), "the transport does not support automatic joins");
+        PeerNode member = cluster(1).get(0);
+        node(2, STRANGER);
+        PeerTarget applicant = new PeerTarget.Address(listenUrl(2));
+        for (PeerNode caller : List.of(member, node(3, STRANGER))) {
+            Bytes response = Await.settle(
+                    this::await, caller.transport().channel("members").call(applicant, Slices.utf8("who"), PATIENCE));
+            assertThat(response.toUtf8()).isEqualTo("answer to who");
+        }
+        assertOutcome(
+                member.transport().channel("raft").call(applicant, Slices.utf8("who"), PATIENCE), Outcome.REFUSED);
     }
 }

@@ -22,6 +22,11 @@ class SimulatedPeerContractTest extends PeerTransportContract {
     }
 
     @Override
+    protected boolean listensWithoutCluster() {
+        return true;
+    }
+
+    @Override
     protected String listenUrl(int member) {
         return "http://member" + member + ":2380";
     }

@@ -61,7 +61,9 @@ class WrongPeerTransportTest {
                     context.memberId(),
                     claimsToBelong ? CLUSTER : context.clusterId(),
                     context.consensus(),
-                    context.listenUrls(),
+                    flaw == PeerFlaw.PEER_8_LISTENS_ONLY_AS_A_MEMBER && context.clusterId() == 0
+                            ? List.of()
+                            : context.listenUrls(),
                     flaw == PeerFlaw.PEER_7_ADVERTISES_NOTHING ? List.of() : context.advertisedUrls());
             return new WrongPeerTransport(right.create(config, told), flaw);
         }
@@ -139,6 +141,12 @@ class WrongPeerTransportTest {
         }
     }
 
+    static class Peer8ListensOnlyAsAMember extends Wrong {
+        Peer8ListensOnlyAsAMember() {
+            super(PeerFlaw.PEER_8_LISTENS_ONLY_AS_A_MEMBER);
+        }
+    }
+
     @TestFactory
     Stream<DynamicTest> eachFlawIsNoticed() {
         String unknown = "required_peer6_aCallWithoutAnswerIsUnknownAndOneToNobodyUnreachable";
@@ -159,7 +167,10 @@ class WrongPeerTransportTest {
                 notices(Peer6KnowsNothingForSure.class, unknown),
                 notices(
                         Peer7AdvertisesNothing.class,
-                        "required_peer7_aMemberThatMovedIsFoundThoughNobodyKnowsThatTheMoveIsCommitted"));
+                        "required_peer7_aMemberThatMovedIsFoundThoughNobodyKnowsThatTheMoveIsCommitted"),
+                notices(
+                        Peer8ListensOnlyAsAMember.class,
+                        "optional_peer8_aProcessWithoutAClusterAcceptsCallsOnTheMembersChannel"));
     }
 
     private static DynamicTest notices(Class<?> wrong, String test) {

@@ -22,6 +22,11 @@ class GrpcPeerContractTest extends PeerTransportContract {
     }
 
     @Override
+    protected boolean listensWithoutCluster() {
+        return true;
+    }
+
+    @Override
     protected String listenUrl(int member) {
         return urls.computeIfAbsent(member, absent -> LoopbackPorts.url());
     }

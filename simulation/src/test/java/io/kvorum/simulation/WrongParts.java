@@ -116,6 +116,11 @@ final class WrongParts {
                 }
 
                 @Override
+                public boolean supportsAutomaticJoin() {
+                    return factory.supportsAutomaticJoin();
+                }
+
+                @Override
                 public boolean allowsSecondLife() {
                     return factory.allowsSecondLife();
                 }

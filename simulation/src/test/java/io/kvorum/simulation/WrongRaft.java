@@ -143,6 +143,11 @@ abstract class WrongRaft extends ClusterConsensusContract {
         }
 
         @Override
+        public boolean supportsAutomaticJoin() {
+            return right.supportsAutomaticJoin();
+        }
+
+        @Override
         public boolean allowsOtherMembers() {
             return right.allowsOtherMembers();
         }

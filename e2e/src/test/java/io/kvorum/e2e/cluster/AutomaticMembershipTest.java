@@ -140,7 +140,7 @@ final class AutomaticMembershipTest {
 
     @Test
     void aJoinNeedsTheSecretAndARemovedMemberStaysOut() throws IOException {
-        Path file = Files.writeString(directory.resolve("secret"), SECRET + "\n");
+        Path file = Files.writeString(directory.resolve("secret"), "\uFEFF" + SECRET + "\r\n");
         try (EmbeddedMembers cluster = members(List.of("a"), (name, builder) -> {})) {
             cluster.launch(
                     "a",

@@ -8,6 +8,7 @@ import io.kvorum.server.config.setting.JoinSettings;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.TransportSecurity;
 import io.kvorum.server.config.setting.UrlList;
+import io.kvorum.server.config.source.FileText;
 import io.kvorum.server.config.source.Findings;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;
@@ -15,9 +16,9 @@ import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -115,9 +116,16 @@ public record JoinOptions(Config values, ChosenParts parts) {
             if (bytes.length > SECRET_FILE_BYTES_MAX) {
                 throw new IOException("it is larger than " + SECRET_FILE_BYTES_MAX + " bytes");
             }
-            return new String(bytes, StandardCharsets.UTF_8);
-        } catch (IOException | InvalidPathException failure) {
-            throw new ComponentException("cannot read --join-secret-file=" + file + ": " + failure, failure);
+            return FileText.decode(bytes);
+        } catch (IOException | IllegalArgumentException failure) {
+            throw new ComponentException("cannot read --join-secret-file=" + file + ": " + reason(failure), failure);
         }
+    }
+
+    private static String reason(Exception failure) {
+        if (failure instanceof NoSuchFileException) {
+            return "the file does not exist";
+        }
+        return failure instanceof AccessDeniedException ? "permission denied" : String.valueOf(failure.getMessage());
     }
 }

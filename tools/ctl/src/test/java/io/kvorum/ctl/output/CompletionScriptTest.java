@@ -85,7 +85,7 @@ final class CompletionScriptTest {
         List<String> words = completed(
                 shell,
                 "kvorumctl ge",
-                "kvorumctl member l",
+                "kvorumctl member li",
                 "kvorumctl -w json mem",
                 "kvorumctl endpoint status --cl",
                 "kvorumctl get --write-o",

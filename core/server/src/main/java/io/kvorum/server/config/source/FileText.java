@@ -9,14 +9,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The text of a file as editors save it: in UTF-8, or in UTF-16 with a byte order mark. */
-final class FileText {
+public final class FileText {
     private static final String SAVE = "; save it as UTF-8";
 
     private FileText() {}
 
     /** @throws IllegalArgumentException with a sentence, if it is no text */
     static String read(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
+        return decode(Files.readAllBytes(file));
+    }
+
+    /**
+     * Decodes the content of a file.
+     *
+     * @throws IllegalArgumentException with a sentence, if the bytes are not text
+     */
+    public static String decode(byte[] bytes) {
         Charset charset = startsWith(bytes, 0xFE, 0xFF)
                 ? StandardCharsets.UTF_16BE
                 : startsWith(bytes, 0xFF, 0xFE) ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;

@@ -33,7 +33,7 @@ final class JoinWorld {
     private final JoinPolicy policy;
     private int processes;
 
-    record Process(
+    record Host(
             String url,
             Applicant applicant,
             PeerTransport peers,
@@ -70,12 +70,12 @@ final class JoinWorld {
     }
 
     /** Kills a founder and starts it again without data. */
-    Process wipe(int founder) {
+    Host wipe(int founder) {
         kill(new MemberId(founder));
         return founder(founder, new LocalData.Empty());
     }
 
-    Process founder(int number, LocalData data) {
+    Host founder(int number, LocalData data) {
         return apply(founderApplication(number, data));
     }
 
@@ -98,7 +98,7 @@ final class JoinWorld {
     }
 
     /** Starts a process with {@code --join} that knows its own URL and that of one follower. */
-    Process joiner(int number, Optional<String> secret, boolean autoRejoin, LocalData data) {
+    Host joiner(int number, Optional<String> secret, boolean autoRejoin, LocalData data) {
         String url = EngineWorld.url(number);
         return apply(new Application(
                 "n" + number,
@@ -112,11 +112,11 @@ final class JoinWorld {
                 data));
     }
 
-    Process apply(Application application) {
+    Host apply(Application application) {
         return apply(application, application.peerUrls().get(0));
     }
 
-    Process apply(Application application, String listenUrl) {
+    Host apply(Application application, String listenUrl) {
         String name = "applicant" + ++processes;
         SimulatedRuntime runtime = new SimulatedRuntime(world.simulation, name, Path.of(name));
         PeerTransport peers = new SimulatedPeerTransportFactory(world.network)
@@ -126,11 +126,11 @@ final class JoinWorld {
         AtomicBoolean agreed = new AtomicBoolean();
         Applicant applicant = new Applicant(application, runtime, peers, () -> agreed.set(true));
         peers.start();
-        return new Process(
+        return new Host(
                 listenUrl, applicant, peers, runtime, agreed, applicant.start().toCompletableFuture());
     }
 
-    Decision await(Process process) {
+    Decision await(Host process) {
         if (!world.simulation.runUntil(process.decision()::isDone, EngineWorld.PATIENCE)) {
             throw new AssertionError("still waiting: " + process.applicant().waitingFor());
         }
@@ -138,7 +138,7 @@ final class JoinWorld {
     }
 
     /** Waits until the process is admitted, and ends it. */
-    MemberId admitted(Process process) {
+    MemberId admitted(Host process) {
         MemberId id = ((Decision.Join) await(process)).id();
         process.peers().close();
         world.urls.put(id, process.url());
@@ -146,14 +146,14 @@ final class JoinWorld {
     }
 
     /** Waits until the process is admitted, and starts its member. */
-    MemberId enter(Process process) {
+    MemberId enter(Host process) {
         MemberId id = admitted(process);
         world.start(id.value(), this::configure);
         return id;
     }
 
     /** Runs for a minute, and returns why the process is still waiting. */
-    String stillWaiting(Process process) {
+    String stillWaiting(Host process) {
         world.run(Duration.ofMinutes(1));
         if (process.decision().isDone()) {
             throw new AssertionError("it has decided: " + process.decision().join());

@@ -8,7 +8,7 @@ import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
-import io.kvorum.engine.JoinWorld.Process;
+import io.kvorum.engine.JoinWorld.Host;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.join.Application;
 import io.kvorum.engine.join.Decision;
@@ -61,7 +61,7 @@ class JoinsTest {
     @Test
     void aNewLeaderContinuesAfterEachStep() {
         JoinWorld cluster = running(3);
-        Process process = cluster.wipe(3);
+        Host process = cluster.wipe(3);
         cluster.world.simulation.runUntil(() -> cluster.membership().members().size() == 4, EngineWorld.PATIENCE);
         assertThat(cluster.membership().removed()).isEmpty();
         cluster.world.log.lead(id(2));
@@ -93,7 +93,7 @@ class JoinsTest {
         JoinWorld cluster = running(5);
         cluster.kill(id(5));
         cluster.enter(cluster.wipe(4));
-        Process second = cluster.founder(5, EMPTY);
+        Host second = cluster.founder(5, EMPTY);
         cluster.world.run(Duration.ofSeconds(3));
         assertThat(second.applicant().waitingFor()).contains("one at a time");
         cluster.enter(second);
@@ -119,7 +119,7 @@ class JoinsTest {
         cluster.admitted(cluster.wipe(3));
         cluster.admitted(cluster.founder(3, EMPTY));
         cluster.world.log.lead(id(2));
-        Process third = cluster.founder(3, EMPTY);
+        Host third = cluster.founder(3, EMPTY);
         assertThat(cluster.stillWaiting(third)).contains("replaced 2 times within an hour");
         assertThat(cluster.world.node(1).runtime().metrics().exposition())
                 .contains("kvorum_member_recent_replacements 2", "kvorum_member_joins_in_progress 1");
@@ -130,7 +130,7 @@ class JoinsTest {
     @Test
     void aRunningMemberIsNotReplacedByAProcessThatClaimsItsAddress() {
         JoinWorld cluster = running(3);
-        Process other = cluster.apply(cluster.founderApplication(3, EMPTY), EngineWorld.url(8));
+        Host other = cluster.apply(cluster.founderApplication(3, EMPTY), EngineWorld.url(8));
         assertThat(cluster.stillWaiting(other)).contains("another process responds");
         cluster.kill(id(3));
         assertThat(cluster.stillWaiting(other)).contains("the leader cannot reach this member");
@@ -140,8 +140,8 @@ class JoinsTest {
     @Test
     void nothingIsReplacedWithoutAHealthyMajority() {
         JoinWorld cluster = running(3);
-        Process second = cluster.wipe(2);
-        Process third = cluster.wipe(3);
+        Host second = cluster.wipe(2);
+        Host third = cluster.wipe(3);
         assertThat(cluster.stillWaiting(second)).contains("only 1 of 3");
         cluster.world.log.lead(null);
         assertThat(cluster.stillWaiting(second)).contains("--force-new-cluster");
@@ -156,10 +156,10 @@ class JoinsTest {
     @Test
     void foundersStartWhenAllHaveAgreedEvenIfOneIsKilledInBetween() {
         JoinWorld cluster = new JoinWorld(3, 0, JoinWorld.policy(SECRET, false));
-        Process first = cluster.founder(1, EMPTY);
-        Process second = cluster.founder(2, EMPTY);
+        Host first = cluster.founder(1, EMPTY);
+        Host second = cluster.founder(2, EMPTY);
         assertThat(cluster.stillWaiting(first)).contains(EngineWorld.url(3));
-        Process third = cluster.founder(3, EMPTY);
+        Host third = cluster.founder(3, EMPTY);
         cluster.world.simulation.runUntil(third.agreed()::get, EngineWorld.PATIENCE);
         third.runtime().crash();
         cluster.stillWaiting(first);
@@ -170,7 +170,7 @@ class JoinsTest {
     @Test
     void aFounderWithDamagedDataPreventsANewCluster() {
         JoinWorld cluster = new JoinWorld(2, 0, JoinWorld.policy(SECRET, false));
-        Process damaged = cluster.founder(1, LOST);
+        Host damaged = cluster.founder(1, LOST);
         assertThat(cluster.stillWaiting(cluster.founder(2, EMPTY))).contains("has data of an existing cluster");
         assertThat(damaged.decision()).isNotDone();
     }
@@ -295,7 +295,7 @@ class JoinsTest {
     @Test
     void malformedRequestsAreRefused() {
         JoinWorld cluster = running(3);
-        Process waiting = cluster.apply(cluster.founderApplication(3, EMPTY), EngineWorld.url(8));
+        Host waiting = cluster.apply(cluster.founderApplication(3, EMPTY), EngineWorld.url(8));
         for (byte[] request : List.of(new byte[] {66, 1, 2}, new byte[] {99}, new byte[20_000])) {
             for (int target : List.of(1, 8)) {
                 CompletableFuture<Bytes> response = waiting.peers()
@@ -319,7 +319,7 @@ class JoinsTest {
                 .getAlarmsList();
     }
 
-    private static void assertRefused(JoinWorld cluster, Process process, String text) {
+    private static void assertRefused(JoinWorld cluster, Host process, String text) {
         int members = cluster.membership().members().size();
         assertThat(cluster.await(process))
                 .isInstanceOfSatisfying(

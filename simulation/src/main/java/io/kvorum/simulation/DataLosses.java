@@ -46,6 +46,10 @@ final class DataLosses {
         }
     }
 
+    boolean isLost(MemberId member) {
+        return lost.contains(member);
+    }
+
     boolean hasForgotten(MemberId member) {
         return forgotten.contains(member);
     }

@@ -66,7 +66,8 @@ final class MembershipCheck {
         world.trace().say("committed: promote " + member);
         world.coverage().count(isReplacement(member) ? "members replaced" : "members that joined");
         SimulatedNode node = world.fleet().find(member);
-        if (node == null || world.recorder().lastLogIndex(member) == 0) {
+        // The leader cannot know yet that a learner has lost its data since its last response.
+        if (!losses.isLost(member) && (node == null || world.recorder().lastLogIndex(member) == 0)) {
             world.violations().add("promotion: member " + member + " was promoted before it had any data");
         } else if (!isAtLeastAsOld(member, promotionDelay)) {
             world.violations().add("promotion: member " + member + " was promoted before the promotion delay");

@@ -190,6 +190,28 @@ class JoinsTest {
     }
 
     @Test
+    void onlyARunningFounderCompletesAFounding() {
+        JoinWorld cluster = new JoinWorld(3, 2, JoinWorld.policy(SECRET, false));
+        cluster.enter(cluster.joiner(4, SECRET, false, EMPTY));
+        cluster.kill(id(1));
+        cluster.kill(id(2));
+        Application third = cluster.founderApplication(3, new LocalData.Agreed());
+
+        Host process = cluster.apply(new Application(
+                third.name(),
+                third.peerUrls(),
+                third.founders(),
+                List.of(EngineWorld.url(4)),
+                true,
+                true,
+                false,
+                third.secret(),
+                third.data()));
+
+        assertThat(cluster.stillWaiting(process)).contains("no reachable leader");
+    }
+
+    @Test
     void aNewAddressNeedsTheSecretOrAVerifiedCertificate() {
         JoinWorld cluster = new JoinWorld(1, 1, JoinWorld.policy(SECRET, true));
         assertRefused(cluster, cluster.joiner(2, Optional.empty(), true, EMPTY), "missing or wrong");

@@ -194,11 +194,13 @@ public final class Applicant {
         }
     }
 
+    /** Only a running founder shows that all have agreed. A member that has just joined may have an empty or outdated member list. */
     private boolean mayCompleteFounding(long clusterId, Survey survey) {
         return data instanceof LocalData.Agreed
                 && application
                         .founders()
                         .filter(founders -> founders.clusterId() == clusterId
+                                && survey.hasResponseFrom(founders.membership())
                                 && !survey.hasStarted(founders.ownId())
                                 && !survey.isRemoved(founders.ownId()))
                         .isPresent();

@@ -6,6 +6,7 @@ import io.kvorum.engine.join.JoinMessage.Running;
 import io.kvorum.engine.join.JoinMessage.Stage;
 import io.kvorum.engine.join.JoinMessage.Waiting;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Membership;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,11 @@ record Survey(JoinCalls.Results results) {
         return members().stream()
                 .filter(member -> member.getPeerURLsList().equals(peerUrls))
                 .toList();
+    }
+
+    boolean hasResponseFrom(Membership membership) {
+        return views().stream()
+                .anyMatch(view -> membership.find(view.answering()).isPresent());
     }
 
     boolean isRemoved(MemberId id) {

@@ -314,6 +314,15 @@ final class Leader extends Role {
     }
 
     @Override
+    public void onAcknowledgementsLost(MemberId from, Message.AcknowledgementsLost loss) {
+        Progress progress = replication.progress(from);
+        // A lower match means that the message is a duplicate.
+        if (progress != null && progress.match() >= loss.index()) {
+            progress.forgetMatch();
+        }
+    }
+
+    @Override
     public void onHeartbeatResponse(MemberId from, Message.HeartbeatResponse response) {
         Progress progress = replication.progress(from);
         if (progress == null) {

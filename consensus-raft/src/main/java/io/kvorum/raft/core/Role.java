@@ -118,6 +118,9 @@ abstract sealed class Role implements MessageHandler permits Follower, Campaigne
     public void onAppendRejected(MemberId from, Message.AppendRejected response) {}
 
     @Override
+    public void onAcknowledgementsLost(MemberId from, Message.AcknowledgementsLost loss) {}
+
+    @Override
     public void onHeartbeatResponse(MemberId from, Message.HeartbeatResponse response) {}
 
     /** Somebody takes this member for the leader: it asks again when it knows better. */

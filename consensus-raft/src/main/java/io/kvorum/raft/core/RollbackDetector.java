@@ -14,6 +14,9 @@ import java.util.Optional;
  * may end in entries of a deposed leader, which the heartbeat would wrongly commit.
  *
  * <p>A single message must not stop a member, so the leader has to repeat the claim for half an election timeout.
+ *
+ * <p>Neither must an unknown sender, but the leader may have joined after the restored copy was made. The member then remembers the
+ * claim, asks the sender for the log, and stops once the log shows that the sender is a member.
  */
 final class RollbackDetector {
     private final MemberState member;
@@ -27,7 +30,13 @@ final class RollbackDetector {
     private long ticks;
     private Optional<Suspicion> suspicion = Optional.empty();
 
-    private record Suspicion(long term, long sinceTick) {}
+    /** The latest repeated claim of a sender that is missing from this member's membership. */
+    private Optional<Claim> unverified = Optional.empty();
+
+    private record Suspicion(MemberId leader, long term, long sinceTick) {}
+
+    /** @param evidence the claim, and the end of the log at that time, for the error message */
+    private record Claim(MemberId leader, String evidence) {}
 
     RollbackDetector(MemberState member, long recoveredTerm) {
         this.member = member;
@@ -59,32 +68,53 @@ final class RollbackDetector {
      * @throws RolledBackException if the leader has sent only inconsistent ones for half an election timeout
      */
     boolean admits(MemberId from, Message.Heartbeat heartbeat) {
+        unverified.filter(claim -> isOrWasMember(claim.leader())).ifPresent(RollbackDetector::stop);
         RaftLog log = member.log();
         boolean mayHaveAcknowledged = Math.max(recoveredTerm, acknowledgedTerm) == heartbeat.term();
-        boolean consistent = heartbeat.commit() <= (mayHaveAcknowledged ? log.lastIndex() : log.commit());
-        if (consistent) {
+        if (heartbeat.commit() <= (mayHaveAcknowledged ? log.lastIndex() : log.commit())) {
             suspicion = Optional.empty();
-        } else if (member.knows(from) && member.leader().map(from::equals).orElse(true)) {
-            suspect(from, heartbeat);
-        } else {
+            return true;
+        }
+        boolean visitor = member.newcomers().isVisitor(from);
+        if (!(visitor || member.knows(from))
+                || !member.leader().map(from::equals).orElse(true)) {
             throw new ImplausibleMessageException(
                     "it commits entry " + heartbeat.commit() + ", which this member has not acknowledged");
         }
-        return consistent;
+        if (isRepeated(from, heartbeat)) {
+            Claim claim = new Claim(
+                    from,
+                    "leader " + from + " saw it store entry " + heartbeat.commit() + " in term " + heartbeat.term()
+                            + ", but its log ends at entry " + log.lastIndex() + " of term "
+                            + log.termAt(log.lastIndex()));
+            if (!visitor) {
+                stop(claim);
+            }
+            unverified = Optional.of(claim);
+            member.outbox().send(from, new Message.AcknowledgementsLost(member.term(), heartbeat.commit()));
+        }
+        return false;
     }
 
-    private void suspect(MemberId leader, Message.Heartbeat heartbeat) {
-        if (suspicion.isEmpty() || suspicion.get().term() != heartbeat.term()) {
-            suspicion = Optional.of(new Suspicion(heartbeat.term(), ticks));
-        } else if (2 * (ticks - suspicion.get().sinceTick())
-                >= member.settings().electionTicks()) {
-            throw new RolledBackException("this member's data is older than what it acknowledged: leader " + leader
-                    + " saw it store entry " + heartbeat.commit() + " in term " + heartbeat.term()
-                    + ", but its log ends at entry " + member.log().lastIndex() + " of term "
-                    + member.log().termAt(member.log().lastIndex())
-                    + ". The data directory was probably restored from an old copy, or the disk lost synced writes."
-                    + " Replace the member: remove it from the cluster, add it again, and start it with an empty"
-                    + " data directory; --auto-rejoin does this automatically");
+    private boolean isOrWasMember(MemberId id) {
+        return member.knows(id) || member.membership().removed().contains(id);
+    }
+
+    /** Whether this leader's heartbeats have been inconsistent for half an election timeout. */
+    private boolean isRepeated(MemberId leader, Message.Heartbeat heartbeat) {
+        if (suspicion.isEmpty()
+                || suspicion.get().term() != heartbeat.term()
+                || !suspicion.get().leader().equals(leader)) {
+            suspicion = Optional.of(new Suspicion(leader, heartbeat.term(), ticks));
+            return false;
         }
+        return 2 * (ticks - suspicion.get().sinceTick()) >= member.settings().electionTicks();
+    }
+
+    private static void stop(Claim claim) {
+        throw new RolledBackException("this member's data is older than what it acknowledged: " + claim.evidence()
+                + ". The data directory was probably restored from an old copy, or the disk lost synced writes."
+                + " Replace the member: remove it from the cluster, add it again, and start it with an empty"
+                + " data directory; --auto-rejoin does this automatically");
     }
 }

@@ -163,6 +163,14 @@ public final class Progress {
         return true;
     }
 
+    /** The follower has lost entries that it acknowledged, so its log is probed again, as at the start of a term. */
+    public void forgetMatch() {
+        match = 0;
+        if (state != State.SNAPSHOT) {
+            becomeProbe(next);
+        }
+    }
+
     /** What was under way may be lost. */
     public void unreachable() {
         if (state == State.REPLICATE) {

@@ -7,12 +7,15 @@ import io.kvorum.raft.core.log.HardState;
 import io.kvorum.raft.core.log.LogEntry;
 import io.kvorum.raft.core.log.RecoveredState;
 import io.kvorum.raft.core.log.TermRuns;
+import io.kvorum.raft.core.message.Envelope;
 import io.kvorum.raft.core.message.ImplausibleMessageException;
 import io.kvorum.raft.core.message.Message;
+import io.kvorum.raft.membership.MembershipRecord;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -26,6 +29,7 @@ final class RollbackTest {
     private static final MemberId LEADER = new MemberId(1);
     private static final MemberId SELF = new MemberId(2);
     private static final MemberId OTHER = new MemberId(3);
+    private static final MemberId NEWCOMER = new MemberId(4);
     private static final long TERM = 7;
     private static final LogEntry ENTRY = new LogEntry(2, TERM, LogEntry.Kind.BLANK, Bytes.EMPTY);
     private static final Membership MEMBERS = new Membership(
@@ -104,6 +108,38 @@ final class RollbackTest {
         }
         assertThat(core.commitIndex()).isEqualTo(1);
         assertThat(core.leaderView().leader()).contains(LEADER);
+    }
+
+    /** The heartbeats last until the member has been without a leader for long enough to listen to their unknown sender. */
+    private void heartbeatsOfTheNewcomer() {
+        heartbeats(8 * ELECTION_TICKS, NEWCOMER, TERM + 1, 40);
+    }
+
+    @Test
+    void anUnknownSenderIsAskedForTheLogAndDoesNotStopTheMember() {
+        heartbeatsOfTheNewcomer();
+        assertThat(core.takeReady(true, 100).orElseThrow().messages())
+                .filteredOn(sent -> sent.to().equals(NEWCOMER))
+                .extracting(Envelope::message)
+                .containsOnly(new Message.AcknowledgementsLost(TERM + 1, 40));
+        heartbeats(30 * ELECTION_TICKS, NEWCOMER, TERM + 1, 40);
+        heartbeats(ELECTION_TICKS, OTHER, TERM + 2, 1);
+        assertThat(core.commitIndex()).isEqualTo(1);
+        assertThat(core.leaderView().leader()).contains(OTHER);
+    }
+
+    @Test
+    void aLeaderThatJoinedLaterStopsTheMemberOnceTheLogNamesIt() {
+        heartbeatsOfTheNewcomer();
+        heartbeats(1, NEWCOMER, TERM + 1, 0);
+        List<Member> grown = new ArrayList<>(MEMBERS.members());
+        grown.add(new Member(NEWCOMER, List.of(), false));
+        Bytes change = new MembershipRecord(new Membership(grown, List.of()), Bytes.EMPTY).encode();
+        LogEntry addition = new LogEntry(3, TERM, LogEntry.Kind.MEMBERSHIP, change);
+        core.receive(NEWCOMER, new Message.AppendRequest(TERM + 1, 2, TERM, 0, List.of(addition)));
+        assertThatThrownBy(() -> heartbeats(1, NEWCOMER, TERM + 1, 3))
+                .isInstanceOf(RolledBackException.class)
+                .hasMessageContainingAll("entry 40 in term 8", "ends at entry 2 of term 7");
     }
 
     @Test

@@ -21,4 +21,14 @@ class ProgressTest {
         assertThat(progress.paused()).isFalse();
         assertThat(progress.next()).isEqualTo(11);
     }
+
+    @Test
+    void aForgottenMatchLetsTheLeaderProbeBelowIt() {
+        Progress progress = new Progress(11, 8, 1 << 20);
+        progress.accepted(10);
+        progress.forgetMatch();
+        assertThat(progress.match()).isZero();
+        assertThat(progress.rejected(10, 3)).isTrue();
+        assertThat(progress.next()).isEqualTo(3);
+    }
 }

@@ -174,6 +174,17 @@ public sealed interface Message {
         }
     }
 
+    /**
+     * The follower no longer has entry {@code index}, which a heartbeat says that it acknowledged. It asks the leader to forget its
+     * acknowledgements and to replicate the log again. Only sent to a leader that is missing from the follower's membership.
+     */
+    record AcknowledgementsLost(long term, long index) implements Message {
+        @Override
+        public void deliver(MemberId from, MessageHandler handler) {
+            handler.onAcknowledgementsLost(from, this);
+        }
+    }
+
     /** Campaign at once: the leader hands over. */
     record TimeoutNow(long term) implements Message {
         @Override

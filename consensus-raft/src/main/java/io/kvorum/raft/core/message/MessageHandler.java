@@ -32,5 +32,7 @@ public interface MessageHandler {
 
     void onProposalsRefused(MemberId from, Message.ProposalsRefused refusal);
 
+    void onAcknowledgementsLost(MemberId from, Message.AcknowledgementsLost loss);
+
     void onTimeoutNow(MemberId from, Message.TimeoutNow request);
 }

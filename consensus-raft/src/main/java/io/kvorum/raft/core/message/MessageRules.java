@@ -171,6 +171,12 @@ public final class MessageRules implements MessageHandler {
     }
 
     @Override
+    public void onAcknowledgementsLost(MemberId from, Message.AcknowledgementsLost loss) {
+        number("lost index", loss.index());
+        require(loss.index() > 0, "the lost index is 0");
+    }
+
+    @Override
     public void onTimeoutNow(MemberId from, Message.TimeoutNow request) {
         // Has no field but its term
     }

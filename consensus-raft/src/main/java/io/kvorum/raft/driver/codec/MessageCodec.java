@@ -70,6 +70,8 @@ public final class MessageCodec {
                     .put((byte) m.reason().ordinal());
         } else if (message instanceof Message.TimeoutNow m) {
             return head(14, m.term(), 0);
+        } else if (message instanceof Message.AcknowledgementsLost m) {
+            return head(16, m.term(), 8).putLong(m.index());
         } else if (message instanceof Message.SnapshotOffer m) {
             Bytes meta = SnapshotMetaCodec.encode(m.meta());
             return head(15, m.term(), meta.length()).put(meta.toByteBuffer());
@@ -146,6 +148,7 @@ public final class MessageCodec {
                         ForwardingRefusal.values()[source.get()]);
             case 14 -> new Message.TimeoutNow(term);
             case 15 -> new Message.SnapshotOffer(term, SnapshotMetaCodec.decode(source));
+            case 16 -> new Message.AcknowledgementsLost(term, source.getLong());
             default -> throw new IllegalArgumentException("unknown message type: " + kind);
         };
     }

@@ -62,6 +62,7 @@ final class MessageRulesTest {
                         new Message.ReadIndexResponse(3, -1, 5),
                         new Message.ForwardedProposals(3, 9, 1, List.of(new ForwardedCommand(null, Bytes.EMPTY))),
                         new Message.ProposalsRefused(3, 9, 1, 1, ForwardingRefusal.OVERLOADED),
+                        new Message.AcknowledgementsLost(3, 5),
                         new Message.TimeoutNow(3))
                 .forEach(message -> assertThatCode(() -> MessageRules.check(SENDER, message))
                         .doesNotThrowAnyException());
@@ -70,6 +71,7 @@ final class MessageRulesTest {
     static Stream<Message> impossible() {
         return Stream.of(
                 new Message.TimeoutNow(-1),
+                new Message.AcknowledgementsLost(3, 0),
                 new Message.Heartbeat(Long.MAX_VALUE, 0, 1),
                 new Message.PreVoteRequest(3, -1, 2, CommitPoint.NONE),
                 new Message.PreVoteRequest(3, 6, 3, COMMITTED),

@@ -90,6 +90,21 @@ class HealingSimulationTest {
                 .isOne();
     }
 
+    /** In some runs the first wipe stalls the founding, so that an impostor finds a founder that has only just started. */
+    @Test
+    void anImpostorDoesNotCompleteAFounding() {
+        SimulationSettings settings = quiet(3, DefaultParts.raft()).withDuration(Duration.ofSeconds(10));
+        for (int seed = 0; seed < 60; seed++) {
+            FaultPlan plan = new FaultPlan(List.of(
+                    new Event(Duration.ofMillis(seed % 12), new Fault.Healing(Kind.WIPE, 2, Duration.ofMillis(2))),
+                    new Event(Duration.ofSeconds(1), new Fault.Healing(Kind.WIPE, 2, Duration.ofMillis(1))),
+                    new Event(Duration.ofSeconds(3), new Fault.Healing(Kind.IMPOSTOR, 0, Duration.ofSeconds(6)))));
+            assertThat(new ClusterRun(seed, settings, plan).run().violations())
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
     @Test
     void theSameSeedGivesTheSameRun() {
         SimulationSettings settings = quiet(3, DefaultParts.raft());

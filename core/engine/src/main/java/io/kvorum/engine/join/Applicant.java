@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Founding has two phases. A founder <em>agrees</em>, durably, when all others are empty or have agreed. It starts when all others
  * have agreed or one of them runs. So no founder runs while another has not agreed, and a founder that is empty while a member runs must
- * have lost its data. It is replaced, even if the cluster has no record that it ever started.
+ * have lost its data. It is replaced, even if the cluster has no record that it ever started. A founder agrees only after another has
+ * probed it, so that a second process with the same flags at another address never runs under the same ID.
  */
 public final class Applicant {
 
@@ -65,6 +66,7 @@ public final class Applicant {
 
     private volatile LocalData data;
     private volatile Bytes token;
+    private volatile boolean probed;
     private volatile String waitingFor = "";
     private long loggedAt;
     private int pauses;
@@ -183,6 +185,9 @@ public final class Applicant {
                     + " member once with --force-new-cluster, or restore a backup");
         } else if (agreed) {
             decision.complete(new Decision.Found());
+        } else if (!probed && founders.membership().members().size() > 1) {
+            waitFor("no other founder has reached this process at " + application.peerUrls()
+                    + " yet. If this persists, check --initial-advertise-peer-urls and --listen-peer-urls");
         } else {
             if (founderUrls.containsAll(application.contactUrls())
                     || ++roundsWithoutCluster >= ROUNDS_BEFORE_FOUNDING) {
@@ -331,6 +336,7 @@ public final class Applicant {
                 return new JoinMessage.Verified(MessageDigest.isEqual(
                         token.toByteArray(), verify.token().toByteArray()));
             }
+            probed = true;
             return new JoinMessage.Waiting(
                     stage(), application.founders().map(Founders::clusterId).orElse(0L));
         }

@@ -5,16 +5,14 @@ import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
 import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.engine.join.LocalData;
 import io.kvorum.simulation.node.Divergence;
 import io.kvorum.simulation.node.SimulatedNode;
-import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.PeerTransport;
-import io.kvorum.spi.storage.StorageCorruptionException;
-import io.kvorum.spi.wal.WalCorruptionException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -81,20 +79,16 @@ final class SelfHealing {
 
     /** Marks a member's data as lost, as a server does, if that is why it stopped. Returns whether it is. */
     boolean recordDataLoss(SimulatedNode node, @Nullable Throwable cause) {
-        for (Throwable why = cause; why != null; why = why.getCause()) {
-            if (why instanceof DataLossException
-                    || why instanceof WalCorruptionException
-                    || why instanceof StorageCorruptionException) {
-                if (losses.isIntact(node.id())) {
-                    world.violations().add("false alarm: member " + node.id() + " gave up intact data: " + why);
-                }
-                world.coverage().count(losses.isRolledBack(node.id()) ? "rollbacks detected" : "corruptions detected");
-                losses.forget(node);
-                hosts.of(node).ifPresent(Host::markLost);
-                return true;
+        Optional<Throwable> loss = LocalData.lossIn(cause);
+        loss.ifPresent(why -> {
+            if (losses.isIntact(node.id())) {
+                world.violations().add("false alarm: member " + node.id() + " gave up intact data: " + why);
             }
-        }
-        return false;
+            world.coverage().count(losses.isRolledBack(node.id()) ? "rollbacks detected" : "corruptions detected");
+            losses.forget(node);
+            hosts.of(node).ifPresent(Host::markLost);
+        });
+        return loss.isPresent();
     }
 
     /** With the initial hash check, a member refuses to start while others differ from it, even if they are the corrupt ones. */

@@ -88,7 +88,9 @@ public final class Simulate implements Callable<Integer> {
 
     private synchronized void count(ClusterRun.Result result) {
         seedsEnded++;
-        clusterHours += result.virtualTime().toMillis() / 3_600_000.0;
+        if (result.coverage().of("runs without a verdict") == 0) {
+            clusterHours += result.virtualTime().toMillis() / 3_600_000.0;
+        }
         coverage.addAll(result.coverage());
         if (!result.violations().isEmpty()) {
             failures++;

@@ -19,8 +19,8 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.ClusterView;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Finds the condition of each member: on the leader from replication, on other members from their connections. Any thread. */
@@ -40,8 +40,9 @@ public record HealthObserver(
         }
         ClusterView view = cluster.view();
         ConsensusStatus status = consensus.status();
+        Map<MemberId, SnapshotProgress> transfers = consensus.snapshotTransfers();
         List<MemberHealth> members = view.members().stream()
-                .map(member -> healthOf(member, view, status, silentLeader))
+                .map(member -> healthOf(member, view, status, transfers, silentLeader))
                 .toList();
         return new HealthRules(
                         members,
@@ -53,16 +54,20 @@ public record HealthObserver(
     }
 
     private MemberHealth healthOf(
-            Member member, ClusterView view, ConsensusStatus status, Optional<MemberId> silentLeader) {
+            Member member,
+            ClusterView view,
+            ConsensusStatus status,
+            Map<MemberId, SnapshotProgress> transfers,
+            Optional<MemberId> silentLeader) {
         MemberId id = new MemberId(member.getID());
         Optional<ConsensusStatus.Peer> replication =
                 status.peers().stream().filter(peer -> peer.id().equals(id)).findFirst();
         long behind = replication
                 .map(peer -> status.commitIndex() - peer.matchIndex())
                 .orElse(0L);
-        SnapshotProgress transfer = consensus.snapshotTransfers().get(id);
+        SnapshotProgress transfer = transfers.get(id);
         MemberHealth.Builder health = MemberHealth.newBuilder().setMember(member);
-        if (isBeingReplaced(member, view)) {
+        if (JoinIds.isSuperseded(member, view)) {
             health.setCondition(Condition.BEING_REPLACED);
         } else if (silentLeader.equals(Optional.of(id)) || !isReachable(id, replication)) {
             health.setCondition(member.getName().isEmpty() ? Condition.NOT_STARTED : Condition.UNREACHABLE);
@@ -77,15 +82,6 @@ public record HealthObserver(
             health.setCondition(JoinIds.awaitsPromotion(member) ? Condition.AWAITING_PROMOTION : Condition.OK);
         }
         return health.build();
-    }
-
-    /** A replacement is added with the peer URLs of the member that it replaces, before that member is removed. */
-    private static boolean isBeingReplaced(Member member, ClusterView view) {
-        return !member.getIsLearner()
-                && view.members().stream()
-                        .filter(JoinIds::awaitsPromotion)
-                        .anyMatch(
-                                learner -> !Collections.disjoint(learner.getPeerURLsList(), member.getPeerURLsList()));
     }
 
     private boolean isReachable(MemberId id, Optional<ConsensusStatus.Peer> replication) {

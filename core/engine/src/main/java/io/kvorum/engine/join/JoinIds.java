@@ -78,9 +78,12 @@ public final class JoinIds {
 
     /** A member whose replacement has been added, and that is still to be removed. */
     static Optional<Member> superseded(ClusterView view) {
-        return view.members().stream()
-                .filter(old -> view.members().stream().anyMatch(other -> replaces(other, old)))
-                .findFirst();
+        return view.members().stream().filter(old -> isSuperseded(old, view)).findFirst();
+    }
+
+    /** Whether the replacement of this member has been added. */
+    public static boolean isSuperseded(Member old, ClusterView view) {
+        return view.members().stream().anyMatch(other -> other.getID() != old.getID() && replaces(other, old));
     }
 
     private static boolean replaces(Member successor, Member old) {

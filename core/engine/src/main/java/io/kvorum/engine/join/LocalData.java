@@ -1,10 +1,32 @@
 package io.kvorum.engine.join;
 
+import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.NewerDataException;
+import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.wal.WalCorruptionException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** What an {@link Applicant} found in its data directory. */
+/** The state of an {@link Applicant}'s data directory. */
 public sealed interface LocalData {
+
+    /** The outermost cause of a failure that reports unusable data. Data of a newer release is not unusable. */
+    static Optional<Throwable> lossIn(@Nullable Throwable failure) {
+        List<Throwable> causes =
+                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+        return causes.stream().anyMatch(NewerDataException.class::isInstance)
+                ? Optional.empty()
+                : causes.stream()
+                        .filter(cause -> cause instanceof DataLossException
+                                || cause instanceof WalCorruptionException
+                                || cause instanceof StorageCorruptionException)
+                        .findFirst();
+    }
 
     /** Nothing that another member can rely on. */
     record Empty() implements LocalData {}

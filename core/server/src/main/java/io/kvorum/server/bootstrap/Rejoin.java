@@ -11,17 +11,10 @@ import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
-import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.consensus.Bootstrap;
-import io.kvorum.spi.storage.StorageCorruptionException;
-import io.kvorum.spi.wal.WalCorruptionException;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +57,9 @@ public final class Rejoin {
      * @return whether to start again
      */
     public boolean retriesAfter(RuntimeException failure, boolean removed) {
-        if (cause != null || !replacesItself() || !(removed || dataLoss(failure).isPresent())) {
+        if (cause != null
+                || !replacesItself()
+                || !(removed || LocalData.lossIn(failure).isPresent())) {
             return false;
         }
         cause = new Cause(removed ? Kind.REMOVAL : Kind.DATA_LOSS, failure);
@@ -76,7 +71,7 @@ public final class Rejoin {
      * to the current leader. Damage that prevents the start needs no mark, so that repairing the files is enough.
      */
     public void markIfLost(Throwable haltCause, DataDirectory directory) {
-        if (replacesItself() && dataLoss(haltCause).isPresent()) {
+        if (replacesItself() && LocalData.lossIn(haltCause).isPresent()) {
             try {
                 directory.markLost(String.valueOf(haltCause.getMessage()));
             } catch (ComponentException unwritable) {
@@ -89,19 +84,6 @@ public final class Rejoin {
         return options.autoRejoin()
                 && configuration.parts().peerTransport().isPresent()
                 && !configuration.get(MemberSettings.FORCE_NEW_CLUSTER);
-    }
-
-    /** The outermost cause that reports unusable data. */
-    private static Optional<Throwable> dataLoss(Throwable failure) {
-        List<Throwable> causes =
-                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
-        return causes.stream().anyMatch(NewerDataException.class::isInstance)
-                ? Optional.empty()
-                : causes.stream()
-                        .filter(one -> one instanceof DataLossException
-                                || one instanceof WalCorruptionException
-                                || one instanceof StorageCorruptionException)
-                        .findFirst();
     }
 
     /** A member that keeps its data in memory is empty at its next start, although it may have voted. */
@@ -160,7 +142,7 @@ public final class Rejoin {
                             "reason",
                             cause == null
                                     ? "only the write-ahead log is left"
-                                    : dataLoss(cause.failure())
+                                    : LocalData.lossIn(cause.failure())
                                             .orElse(cause.failure())
                                             .getMessage())
                     .log("this member's data is unusable; asking the cluster to replace the member");

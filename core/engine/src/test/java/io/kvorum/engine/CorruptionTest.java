@@ -75,6 +75,18 @@ class CorruptionTest {
                 .hasSize(1);
     }
 
+    /** The members remember that compaction's hash, which covers other revisions than the leader's new one. */
+    @Test
+    void r320_aStoreThatIsCompactedAtItsNewestRevisionIsCompared() {
+        EngineWorld world = world(Duration.ofSeconds(10), OFF);
+        compact(world, 6);
+        world.run(Duration.ofSeconds(1));
+        damage(world, 3);
+        world.run(Duration.ofSeconds(12));
+
+        assertThat(alarms(world)).containsExactly(corrupt(3));
+    }
+
     @Test
     void r320_aLeaderFindsItselfWrong() {
         EngineWorld world = world(Duration.ofSeconds(10), OFF);

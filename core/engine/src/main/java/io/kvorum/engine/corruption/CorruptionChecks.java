@@ -113,7 +113,7 @@ public final class CorruptionChecks {
                 Duration.ZERO,
                 () -> hash(
                         0,
-                        own -> ask(own.hashRevision(), reports -> {
+                        own -> askForNewest(own, reports -> {
                             Map<MemberId, Integer> histories = comparable(own, reports);
                             states.gather(others(), rows -> {
                                 if (areEqual(histories) && areEqual(rows)) {
@@ -142,7 +142,7 @@ public final class CorruptionChecks {
     public void agreeing(Consumer<Set<MemberId>> then) {
         hash(
                 0,
-                own -> ask(own.hashRevision(), reports -> {
+                own -> askForNewest(own, reports -> {
                     Map<MemberId, Integer> histories = comparable(own, reports);
                     states.gather(others(), rows -> {
                         Set<MemberId> compared = new TreeSet<>(histories.keySet());
@@ -175,6 +175,14 @@ public final class CorruptionChecks {
         }
     }
 
+    /**
+     * For the revision of the last compaction, a member responds with the hash from before that compaction, unless it has restarted since.
+     * Revision 0 always gives a new hash, and is the same revision while there are no writes.
+     */
+    private void askForNewest(KeyHash own, Consumer<Map<MemberId, HashReport>> then) {
+        ask(own.hashRevision() == own.compactRevision() ? 0 : own.hashRevision(), then);
+    }
+
     private void ask(long revision, Consumer<Map<MemberId, HashReport>> then) {
         HashInquiry.ask(
                 runtime, lane, channel, others(), revision, config.timing().requestTimeout(), then);
@@ -205,8 +213,8 @@ public final class CorruptionChecks {
         comparing = true;
         hash(
                 0,
-                own -> ask(
-                        own.hashRevision(),
+                own -> askForNewest(
+                        own,
                         reports -> gate.enter(
                                 () -> runtime.schedule(lane, Duration.ZERO, () -> {
                                     comparing = false;

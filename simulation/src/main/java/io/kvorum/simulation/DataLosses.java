@@ -26,7 +26,7 @@ final class DataLosses {
     private final Map<MemberId, Rollback> rollbacks = new HashMap<>();
     private Optional<String> exceededLimit = Optional.empty();
 
-    /** What a member had before its disk was rolled back. */
+    /** A member's term and log before its disk was rolled back. */
     private record Rollback(int life, long term, long lastIndex) {}
 
     DataLosses(World world, Membership founders) {

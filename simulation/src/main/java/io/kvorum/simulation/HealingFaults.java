@@ -150,7 +150,7 @@ final class HealingFaults {
         return false;
     }
 
-    /** What {@code kvorumctl member leave} does: it moves the leadership away, and retries the removal. */
+    /** Like {@code kvorumctl member leave}: moves the leadership away, and retries the removal. */
     private void removeUntilGone(Host host, SimulatedNode node) {
         if (world.membership().removed().contains(node.id())) {
             world.coverage().count("members that left");

@@ -100,7 +100,7 @@ final class Host {
         markedLost = false;
     }
 
-    /** What the host tells the cluster about its disk; empty if the member restarts without asking. */
+    /** The state of the disk, as the host reports it to the cluster; empty if the member restarts without asking. */
     Optional<LocalData> localData() {
         if (markedLost) {
             return Optional.of(new LocalData.Lost(OptionalLong.of(SimulatedNode.CLUSTER_ID)));

@@ -2,7 +2,7 @@ package io.kvorum.benchmarks.kubernetes;
 
 /** The store that a run measures. */
 interface Target {
-    /** What the server has used so far. A value that cannot be observed is NaN. */
+    /** The resources that the server has used so far. A value that cannot be observed is NaN. */
     record Usage(double diskBytes, double residentBytes, double writtenBytes, double cpuSeconds) {}
 
     StoreClient client();

@@ -13,7 +13,7 @@ record Reading(Generation generation, ValueReader values) implements AutoCloseab
         return values.value(key, stored(keyspace, key));
     }
 
-    /** What the tree holds for a row: its value, a reference to a value file, or null. */
+    /** The tree's entry for a row: its value, a reference to a value file, or null. */
     Bytes stored(Keyspace keyspace, Bytes key) {
         Tree tree = generation.tree(keyspace);
         try {

@@ -271,7 +271,7 @@ final class ValueFilesTest {
         openAsFormat1();
     }
 
-    /** What releases without value files do before they read a row. */
+    /** Releases without value files do this before they read a row. */
     private void openAsFormat1() throws IOException {
         Path generation = new Generations(files, directory).current();
         try (PageStore pages = PageStore.open(files, generation, StorageSettings.of(DISABLED), damage -> {})) {

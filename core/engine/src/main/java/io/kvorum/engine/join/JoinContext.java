@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the leader's side of the protocol works with.
+ * The dependencies of the leader's side of the protocol.
  *
  * @param lane the apply lane
  */

@@ -61,7 +61,7 @@ record Survey(JoinCalls.Results results) {
     }
 
     /**
-     * What keeps the founders from taking the next step, by URL; empty if nothing does.
+     * The reasons why the founders cannot take the next step, by URL; empty if they can.
      *
      * @param stages one of which every other founder must report
      */

@@ -33,7 +33,7 @@ public final class ValueCatalog {
     private @Nullable BTreeMap<Integer, long[]> tree;
 
     /**
-     * What ties a set of value files to its store.
+     * Ties a set of value files to its store.
      *
      * @param directory the number in the name of the directory
      * @param marker the random prefix of every {@link ValueReference}

@@ -49,7 +49,7 @@ public final class ValueFiles {
     private record Totals(long bytes, long liveBytes, long liveValueBytes) {}
 
     /**
-     * What all value files of a storage have in common.
+     * Shared by all value files of a storage.
      *
      * @param root the storage's directory
      * @param thresholdBytes values of at least this size go to value files; 0 if none do

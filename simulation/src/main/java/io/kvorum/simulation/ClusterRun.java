@@ -338,7 +338,6 @@ public final class ClusterRun {
         public void elected(MemberId leader, long term) {
             coverage.count("elections");
             trace.say(leader + " leads term " + term);
-            voted(leader, term, leader);
         }
 
         @Override

@@ -82,8 +82,9 @@ final class DataLosses {
 
     /** No protocol can detect a rollback if the member votes before it hears from a leader that remembers its log. */
     void voted(MemberId voter, long term, MemberId candidate) {
-        Rollback rollback = isRolledBack(voter) ? rollbacks.get(voter) : null;
+        Rollback rollback = rollbacks.get(voter);
         if (rollback != null
+                && isRolledBack(voter)
                 && (term <= rollback.term() || world.recorder().safeUpTo(candidate) < rollback.lastIndex())) {
             exceed("a vote after an undetected rollback");
         }

@@ -58,7 +58,7 @@ public final class Recorder {
         /** A member took over a snapshot of another. */
         void installed(MemberId member);
 
-        /** A member sent its vote to another. */
+        /** A member sent its vote to another, or leads with its own vote. May be repeated. */
         default void voted(MemberId voter, long term, MemberId candidate) {}
 
         /** A membership change was applied for the first time. */
@@ -159,6 +159,8 @@ public final class Recorder {
         if (elections.leads(leader, term)) {
             events.elected(leader, term);
         }
+        // Every time, because a rolled-back member can win the same term again.
+        events.voted(leader, term, leader);
     }
 
     /** Watches what a member writes into its log, and what it reads back. */

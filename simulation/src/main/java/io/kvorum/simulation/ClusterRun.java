@@ -400,8 +400,7 @@ public final class ClusterRun {
             trace.say(member + " halts: " + reason + (cause == null ? "" : ": " + cause));
             if (!faults.recordDataLoss(fleet.find(member), cause)
                     && !isRemoved(fleet.find(member))
-                    && !FaultInjector.isExcused(cause)
-                    && (healing == null || !healing.excusesHalt(reason))) {
+                    && !FaultInjector.isExcused(cause)) {
                 violations.add("member " + member + " halted without a disk fault: " + reason + ": " + cause);
                 for (Throwable why = cause; why != null; why = why.getCause()) {
                     for (StackTraceElement element : why.getStackTrace()) {

@@ -91,11 +91,6 @@ final class SelfHealing {
         return loss.isPresent();
     }
 
-    /** With the initial hash check, a member refuses to start while others differ from it, even if they are the corrupt ones. */
-    boolean excusesHalt(String reason) {
-        return world.coverage().of("silent corruptions") > 0 && reason.endsWith("found data inconsistency with peers");
-    }
-
     /** Hashes cannot tell which member is right once a snapshot has copied the corruption. */
     void installedSnapshot(MemberId member) {
         if (Divergence.affects(world.fleet().find(member))) {

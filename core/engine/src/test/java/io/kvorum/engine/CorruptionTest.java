@@ -20,6 +20,7 @@ import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.config.Reconfiguration;
 import io.kvorum.engine.config.Upkeep;
 import io.kvorum.engine.corruption.HashAnswers;
 import io.kvorum.spi.Bytes;
@@ -283,6 +284,33 @@ class CorruptionTest {
         assertThat(world.node(3).engine().ready().toCompletableFuture()).isNotDone();
         assertThat(world.node(3).runtime().halted().reason()).isEqualTo("3 found data inconsistency with peers");
         assertThat(alarms(world)).isEmpty();
+    }
+
+    @Test
+    void withAutomaticRejoinAHealthyMemberWaitsForAMajorityAndReportsTheCorruptOne() {
+        EngineWorld world = world(OFF, OFF);
+        damage(world, 3);
+        world.network.isolate(new MemberId(1));
+        world.restart(2, CorruptionTest::checkedAndRejoining, List.of());
+        world.run(Duration.ofSeconds(15));
+        assertThat(world.node(2).engine().ready().toCompletableFuture()).isNotDone();
+        assertThat(world.node(2).runtime().halted()).isNull();
+
+        world.network.heal();
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.node(2).engine().ready().toCompletableFuture()).isCompleted();
+        assertThat(alarms(world)).containsExactly(corrupt(3));
+    }
+
+    private static EngineConfig checkedAndRejoining(EngineConfig config) {
+        return new EngineConfig(
+                config.member(),
+                config.timing(),
+                config.limits(),
+                config.compaction(),
+                new Reconfiguration(true, 1, JoinWorld.policy(Optional.empty(), false)),
+                config.authentication(),
+                new Upkeep(Duration.ofSeconds(5), true, OFF, OFF, false));
     }
 
     private static void damage(EngineWorld world, long member) {

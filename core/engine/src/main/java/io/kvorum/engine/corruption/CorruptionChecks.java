@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -41,6 +42,9 @@ public final class CorruptionChecks {
 
     /** Stands for the whole cluster: nobody can tell whose rows are right. */
     private static final long NOBODY_IN_PARTICULAR = 0;
+
+    /** A comparison reads all data on every member. */
+    private static final Duration UNDECIDED_INTERVAL = Duration.ofSeconds(10);
 
     private final EngineConfig config;
     private final NodeRuntime runtime;
@@ -104,34 +108,36 @@ public final class CorruptionChecks {
     /**
      * Compares once, before this member serves. Any thread.
      *
-     * @return completes if nobody differs, or nobody can say; else this member stops
+     * @return completes if no member that responds differs; otherwise this member stops. With automatic rejoin it waits for a majority
+     *     instead, and stops only if that contradicts it
      */
     public CompletionStage<Void> beforeServing() {
         CompletableFuture<Void> passed = new CompletableFuture<>();
-        runtime.schedule(
-                lane,
-                Duration.ZERO,
-                () -> hash(
-                        0,
-                        own -> askForNewest(own, reports -> {
-                            Map<MemberId, Integer> histories = comparable(own, reports);
-                            states.gather(others(), rows -> {
-                                if (areEqual(histories) && areEqual(rows)) {
-                                    passed.complete(null);
-                                } else {
-                                    haltInconsistent(List.of(verdict(histories), verdict(rows)));
-                                }
-                            });
-                        })));
+        runtime.schedule(lane, Duration.ZERO, () -> compareAtStart(passed));
         return passed;
     }
 
-    /** Only a member that a majority contradicts is known to be the wrong one, and may be replaced. */
-    private void haltInconsistent(List<HashVerdict> verdicts) {
-        String reason = self() + " found data inconsistency with peers";
-        boolean replace = config.reconfiguration().join().autoRejoin()
-                && verdicts.stream().anyMatch(verdict -> verdict.deviating().contains(self()));
-        runtime.halt(reason, replace ? new DataLossException(reason) : null);
+    private void compareAtStart(CompletableFuture<Void> passed) {
+        gather((histories, rows) -> {
+            List<HashVerdict> verdicts = List.of(verdict(histories), verdict(rows));
+            String reason = self() + " found data inconsistency with peers";
+            if (verdicts.stream().allMatch(HashVerdict::isClean)) {
+                passed.complete(null);
+            } else if (!config.reconfiguration().join().autoRejoin()) {
+                runtime.halt(reason, null);
+            } else if (verdicts.stream().anyMatch(verdict -> verdict.deviating().contains(self()))) {
+                runtime.halt(reason, new DataLossException(reason));
+            } else if (verdicts.stream().anyMatch(HashVerdict::undecided)) {
+                // Healthy members that stopped here would take turns restarting, and never form the majority that
+                // decides.
+                LOGGER.warn(
+                        "{}, and no majority agrees yet; not serving until one does. Start the other members", reason);
+                runtime.schedule(lane, UNDECIDED_INTERVAL, () -> compareAtStart(passed));
+            } else {
+                verdicts.forEach(this::raise);
+                passed.complete(null);
+            }
+        });
     }
 
     /**
@@ -140,16 +146,19 @@ public final class CorruptionChecks {
      * @param then gets the members whose hashes could be compared, including this one; none if any two differ
      */
     public void agreeing(Consumer<Set<MemberId>> then) {
+        gather((histories, rows) -> {
+            Set<MemberId> compared = new TreeSet<>(histories.keySet());
+            compared.retainAll(rows.keySet());
+            then.accept(areEqual(histories) && areEqual(rows) ? compared : Set.of());
+        });
+    }
+
+    /** @param then gets the comparable hashes of the history of keys, and those of all other rows */
+    private void gather(BiConsumer<Map<MemberId, Integer>, Map<MemberId, Integer>> then) {
         hash(
                 0,
-                own -> askForNewest(own, reports -> {
-                    Map<MemberId, Integer> histories = comparable(own, reports);
-                    states.gather(others(), rows -> {
-                        Set<MemberId> compared = new TreeSet<>(histories.keySet());
-                        compared.retainAll(rows.keySet());
-                        then.accept(areEqual(histories) && areEqual(rows) ? compared : Set.of());
-                    });
-                }));
+                own -> askForNewest(
+                        own, reports -> states.gather(others(), rows -> then.accept(comparable(own, reports), rows))));
     }
 
     private static boolean areEqual(Map<MemberId, Integer> hashes) {

@@ -67,12 +67,17 @@ final class MembershipCheck {
         world.coverage().count(isReplacement(member) ? "members replaced" : "members that joined");
         SimulatedNode node = world.fleet().find(member);
         // The leader cannot know yet that a learner has lost its data since its last response.
-        if (!losses.isLost(member) && (node == null || world.recorder().lastLogIndex(member) == 0)) {
+        if (!losses.isLost(member) && (node == null || !hasData(member))) {
             world.violations().add("promotion: member " + member + " was promoted before it had any data");
         } else if (!isAtLeastAsOld(member, promotionDelay)) {
             world.violations().add("promotion: member " + member + " was promoted before the promotion delay");
         }
         onStep.accept(JoinStep.PROMOTED);
+    }
+
+    /** The recorder knows no log of a member that crashed while it was replaying it. */
+    private boolean hasData(MemberId member) {
+        return world.recorder().lastLogIndex(member) > 0 || world.recorder().durableCommit(member) > 0;
     }
 
     private void removed(Member member) {

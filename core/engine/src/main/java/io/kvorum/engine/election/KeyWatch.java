@@ -46,6 +46,11 @@ final class KeyWatch implements Sink<WatchAnswer> {
      */
     void open(Watch watch, RequestContext caller, ByteString key, ByteString end, long revision) {
         stream = watch.open(caller, this);
+        if (closed) {
+            // The stream was refused, and a direct executor has already delivered the failure.
+            stream.close();
+            return;
+        }
         WatchCreateRequest.Builder create =
                 WatchCreateRequest.newBuilder().setKey(key).setRangeEnd(end).setStartRevision(revision);
         stream.request(WatchRequest.newBuilder().setCreateRequest(create).build());
@@ -59,7 +64,9 @@ final class KeyWatch implements Sink<WatchAnswer> {
     void close() {
         if (!closed) {
             closed = true;
-            stream.close();
+            if (stream != null) {
+                stream.close();
+            }
         }
     }
 

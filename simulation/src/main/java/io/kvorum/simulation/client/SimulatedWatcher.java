@@ -161,12 +161,14 @@ public final class SimulatedWatcher {
         private int room = 4;
         private boolean fragmented;
         private boolean created;
+        private boolean withToken;
 
         Stream(SimulatedNode node) {
             this.node = node;
         }
 
         void open(RequestContext context) {
+            withToken = context.token().isPresent();
             watch = node.services().find(Watch.class).orElseThrow().open(context, this);
             watch.request(WatchRequest.newBuilder()
                     .setCreateRequest(WatchCreateRequest.newBuilder()
@@ -267,7 +269,7 @@ public final class SimulatedWatcher {
         public void fail(KvorumException failure) {
             if (failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)
                     || failure.is(ErrorCode.CORRUPT)
-                    || !created && user.isLoggedIn()) {
+                    || !created && (withToken || user.isLoggedIn())) {
                 // A new member may be none that serves watchers yet, or cannot find out whose token this is: another
                 // one can.
                 if (stream == this) {

@@ -5,6 +5,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.mvcc.index.IndexCompactor;
 import io.kvorum.state.mvcc.index.KeyIndex;
+import io.kvorum.state.mvcc.row.ObsoleteRows;
 import io.kvorum.state.mvcc.row.RevisionBytes;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
@@ -13,12 +14,16 @@ import java.util.List;
 /**
  * The removal of old revisions from index and storage, in steps (R102-R105). The index says what is to be removed, and
  * holds exactly the revisions that the storage holds; after a start from a checkpoint also those that an unfinished removal has
- * taken from the storage already. Apply lane, but where said otherwise.
+ * taken from the storage already. During a pass, the storage also holds the {@link ObsoleteRows}. Deleting those oldest first means that
+ * a crash never leaves a put without the deletion that followed it. Apply lane, but where said otherwise.
  */
 final class Compaction {
     private static final Bytes SCHEDULED = EngineRows.COMPACTION;
     private static final Bytes FINISHED = EngineRows.FINISHED_COMPACTION;
     private static final long NEVER = -1;
+
+    /** Removing a revision from the index is this much cheaper than deleting its row. */
+    private static final int INDEX_REMOVALS_PER_ROW = 16;
 
     /** A compaction whose hash has not been computed (R314). */
     record Point(long revision, long previous) {}
@@ -35,6 +40,11 @@ final class Compaction {
     /** Where the pass goes on; null for the first key. */
     private byte[] position;
 
+    private final ObsoleteRows obsolete = new ObsoleteRows();
+
+    /** Whether the pass waits until the obsolete rows are deleted. */
+    private boolean deleting;
+
     Compaction(KeyIndex index) {
         this.index = index;
     }
@@ -45,6 +55,8 @@ final class Compaction {
         finished = finishedIn(backend);
         pass = NEVER;
         position = null;
+        obsolete.clear();
+        deleting = false;
         undrained = false;
         takeUnhashed(Long.MAX_VALUE);
         return scheduled;
@@ -137,14 +149,20 @@ final class Compaction {
             pass = published;
             position = null;
         }
-        IndexCompactor compactor = new IndexCompactor(
-                pass, revisionsMax, (main, sub) -> batch.delete(EngineRows.KEYS, RevisionBytes.of(main, sub)));
-        position = index.compact(position, compactor);
-        if (position == null) {
+        if (!deleting) {
+            int removalsMax = (int) Math.min(Integer.MAX_VALUE, (long) INDEX_REMOVALS_PER_ROW * revisionsMax);
+            position = index.compact(position, new IndexCompactor(pass, removalsMax, obsolete::add));
+            if (position != null && !obsolete.isFull()) {
+                return 0;
+            }
+        }
+        int deleted = obsolete.take(revisionsMax, key -> batch.delete(EngineRows.KEYS, key));
+        deleting = !obsolete.isEmpty();
+        if (!deleting && position == null) {
             batch.put(EngineRows.FACTS, FINISHED, RevisionBytes.ofNumber(pass));
             finished = pass;
             pass = NEVER;
         }
-        return compactor.removed();
+        return deleted;
     }
 }

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.spi.storage.KeyRange;
+import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
+import io.kvorum.state.mvcc.row.RevisionBytes;
 import io.kvorum.state.schema.EngineRows;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +57,19 @@ class CompactionTest {
                 .satisfies(failure -> assertThat(((KvorumException) failure).is(ErrorCode.COMPACTED))
                         .isTrue());
         assertThat(fixture.store().rowAt(ByteString.copyFromUtf8("a"), 2)).isNull();
+    }
+
+    @Test
+    void rowsAreDeletedInTheOrderOfTheirRevisions() {
+        for (int i = 0; i < 40; i++) {
+            fixture.put("key" + i % 4, "v" + i);
+        }
+        fixture.compact(41);
+        fixture.compactStep(10);
+        try (RowCursor rows = fixture.storage().scan(EngineRows.KEYS, KeyRange.ALL, false, 1)) {
+            assertThat(rows.next()).isTrue();
+            assertThat(RevisionBytes.main(rows.key())).isEqualTo(12);
+        }
     }
 
     @Test

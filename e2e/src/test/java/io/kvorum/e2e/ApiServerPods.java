@@ -32,7 +32,9 @@ import javax.net.ssl.TrustManagerFactory;
 final class ApiServerPods {
     private static final int CONCURRENT_CREATES = 16;
     private static final Pattern ROW = Pattern.compile("\"cells\":\\[\"([^\"]+)\"");
-    private static final Pattern CONTINUE = Pattern.compile("\"continue\":\"([^\"]+)\"");
+
+    /** The API server indents its error responses. */
+    private static final Pattern CONTINUE = Pattern.compile("\"continue\": ?\"([^\"]+)\"");
 
     /** Makes the stored pod about 12 kB, with its {@code managedFields}. */
     private static final String VARIABLES = IntStream.range(0, 56)

@@ -53,7 +53,7 @@ public final class Node implements AutoCloseable {
     private final CompletableFuture<ThreadedNodeRuntime.Halt> halted = new CompletableFuture<>();
     private volatile boolean closed;
 
-    /** The state that all starts of one member in this process share. */
+    /** What all starts of one member in this process share. */
     private record Launch(Configuration configuration, NameService names, Clock clock, Rejoin rejoin) {}
 
     private Node(Injector injector, Launch launch) {

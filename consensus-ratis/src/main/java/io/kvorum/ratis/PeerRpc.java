@@ -54,8 +54,10 @@ final class PeerRpc implements RaftServerRpc {
         if (!request.getPreVote()) {
             sync.afterVote();
         }
-        return wait(ask(
+        RequestVoteReplyProto reply = wait(ask(
                 request.getServerRequest(), PeerMessage.Kind.VOTE, request, timeout, RequestVoteReplyProto::parseFrom));
+        // The peer transport tells a removed member to stop. A shutdown of Ratis alone would look like a failure.
+        return reply.toBuilder().setShouldShutdown(false).build();
     }
 
     @Override

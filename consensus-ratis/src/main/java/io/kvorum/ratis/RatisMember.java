@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -37,7 +38,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects the components of one member. Ratis is restarted inside it after each snapshot. */
+/** Connects the components of one member. Ratis is restarted inside it after each snapshot, and after a removal that may be uncommitted. */
 final class RatisMember {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMember.class);
     private static final int REQUESTS_MAX = 4_096;
@@ -235,11 +236,18 @@ final class RatisMember {
 
     private void onShutdown(RatisNode running) {
         boolean removed = running.committed().forwarded().membership().removed().contains(self);
-        if (!removed && !stopped) {
+        if (removed || stopped) {
+            return;
+        }
+        if (!running.wasLeftOut()) {
             stopped = true;
             runtime.halt(
                     "Ratis shut down unexpectedly. See the earlier log messages from org.apache.ratis, then restart the member",
                     null);
+        } else if (running.isClosed()) {
+            // If the removal is committed, the peers reject this member, which stops it.
+            // If not, the next leader overwrites the entry.
+            restart(UnaryOperator.identity());
         }
     }
 
@@ -284,19 +292,27 @@ final class RatisMember {
     }
 
     /** The machine has the state now: Ratis starts again behind it, or behind what another leader has brought meanwhile. */
-    private synchronized void restartAfterSnapshot(SnapshotHeader head) {
+    private void restartAfterSnapshot(SnapshotHeader head) {
+        restart(forwarded -> {
+            if (forwarded.index() >= head.meta().index()) {
+                return forwarded;
+            }
+            AppliedState installed = new AppliedState(
+                    head.meta().index(), head.meta().term(), head.meta().membership());
+            directory.continueAfter(installed);
+            return installed;
+        });
+    }
+
+    /** @param startingPoint called while Ratis is down, with the state after the last entry that it passed on */
+    private synchronized void restart(UnaryOperator<AppliedState> startingPoint) {
         Optional<RatisNode> running = node;
         if (stopped || running.isEmpty()) {
             return;
         }
         node = Optional.empty();
         running.get().close();
-        AppliedState reached = running.get().committed().forwarded();
-        if (reached.index() < head.meta().index()) {
-            reached = new AppliedState(
-                    head.meta().index(), head.meta().term(), head.meta().membership());
-            directory.continueAfter(reached);
-        }
+        AppliedState reached = startingPoint.apply(running.get().committed().forwarded());
         updatePeers(reached.membership());
         run(reached, Optional.empty(), reached.membership());
     }

@@ -27,6 +27,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
@@ -216,6 +217,19 @@ final class RatisNode implements AutoCloseable {
      */
     boolean isVotingLeader() {
         return leads() && isVoter();
+    }
+
+    /**
+     * Whether the newest configuration in the log removes this member, and Ratis has acted on it. Ratis shuts down a removed follower at
+     * its next election timeout, without waiting for the removal to commit.
+     */
+    boolean wasLeftOut() {
+        return (info().isCandidate() || info().isLeader()) && !isVoter();
+    }
+
+    /** Whether a shutdown has finished and released the directory. */
+    boolean isClosed() {
+        return info().getLifeCycleState() == LifeCycle.State.CLOSED;
     }
 
     private boolean isVoter() {

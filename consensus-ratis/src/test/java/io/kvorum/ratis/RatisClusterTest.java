@@ -371,6 +371,48 @@ final class RatisClusterTest {
                 .containsExactlyInAnyOrder(follower.id(), leader.id());
     }
 
+    /** Its peers tell a removed member to stop, which can take longer than an election timeout. */
+    @Test
+    void membership_aRemovedFollowerDoesNotHaltWhenItsElectionTimeoutExpires() {
+        found(3);
+        ClusterMember leader = awaitLeader();
+        ClusterMember removed = otherThan(leader);
+        ClusterMember remaining = otherThan(leader, removed);
+        change(leader, new MembershipChange.Remove(removed.id()), "remove a follower");
+        leader.kill();
+        awaitElectionTimeouts(remaining);
+        assertThat(removed.halted()).isNull();
+    }
+
+    @Test
+    void membership_aFollowerWhoseRemovalIsNeverCommittedStaysAMember() {
+        found(5);
+        ClusterMember old = awaitLeader();
+        ClusterMember follower = otherThan(old);
+        List<ClusterMember> majority = members.stream()
+                .filter(member -> member != old && member != follower)
+                .toList();
+        majority.forEach(ClusterMember::cut);
+        old.consensus().changeMembership(new MembershipChange.Remove(follower.id()), Bytes.EMPTY, failure -> {});
+        await(() -> configuration(follower).isEmpty(), "the follower to append the joint configuration");
+        old.cut();
+        follower.cut();
+        majority.forEach(ClusterMember::heal);
+        awaitElectionTimeouts(old);
+        ClusterMember successor = awaitLeaderOtherThan(old);
+        proposeAll(successor, "after the removal was lost", 1);
+        follower.heal();
+        awaitCommands(1, follower);
+        Await.result(successor.consensus().transferLeadership(follower.id()));
+        await(follower::leads, "the follower to lead");
+    }
+
+    /** Uses the vote requests of a member that cannot win as the clock. */
+    private void awaitElectionTimeouts(ClusterMember candidate) {
+        int requests = candidate.voteRequests() + 3 * (members.size() - 1);
+        await(() -> candidate.voteRequests() >= requests, "several election timeouts");
+    }
+
     @Test
     void membership_newAddressesReachEverybodyAndASecondChangeWaits() {
         found(3);

@@ -132,13 +132,17 @@ final class ClusterTranscriptsIT {
                 steps("08-member", line -> line < 220 && !List.of(98, 105, 146).contains(line)));
         start(fourth, fifth);
         run(transcript, steps("08-member", line -> line >= 220 && line < 342));
-        assertThat(fourth.process().exitStatus()).isZero();
+        assertStopsCleanly(fourth);
         start(fifth, fourth);
         run(transcript, steps("08-member", line -> line >= 342 && line < 427));
-        assertThat(fifth.process().exitStatus()).isZero();
+        assertStopsCleanly(fifth);
         run(transcript, steps("08-member", line -> line >= 427 && line < 446));
         cluster.drop(fourth);
         cluster.drop(fifth);
+    }
+
+    private static void assertStopsCleanly(ClusterMember removed) {
+        assertThat(removed.process().exitStatus()).as(removed.process()::log).isZero();
     }
 
     /** Starts a member that was added, as the answer to adding it says. */

@@ -1,10 +1,8 @@
 package io.kvorum.e2e;
 
-import static io.kvorum.e2e.GrpcClient.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.server.process.ServerProcess;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -23,8 +21,7 @@ final class BytesWrittenIT {
             SplittableRandom random = new SplittableRandom(1);
             for (int i = 0; i < VALUES; i++) {
                 client.kv()
-                        .put(PutRequest.newBuilder()
-                                .setKey(bytes("/registry/pods/" + i))
+                        .put(Requests.put("/registry/pods/" + i, "")
                                 .setValue(halfCompressible(random))
                                 .build());
             }

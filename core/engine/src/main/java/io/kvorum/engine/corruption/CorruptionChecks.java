@@ -38,13 +38,13 @@ import org.slf4j.LoggerFactory;
  * <p>All on the lane that is given, but for the hashes.
  */
 public final class CorruptionChecks {
+    /** The pause before a comparison is repeated, which is long because each reads all data on every member. */
+    public static final Duration INTERVAL_AFTER_DISAGREEMENT = Duration.ofSeconds(10);
+
     private static final Logger LOGGER = LoggerFactory.getLogger(CorruptionChecks.class);
 
     /** Stands for the whole cluster: nobody can tell whose rows are right. */
     private static final long NOBODY_IN_PARTICULAR = 0;
-
-    /** A comparison reads all data on every member. */
-    private static final Duration UNDECIDED_INTERVAL = Duration.ofSeconds(10);
 
     private final EngineConfig config;
     private final NodeRuntime runtime;
@@ -106,7 +106,7 @@ public final class CorruptionChecks {
     }
 
     /**
-     * Compares once, before this member serves. Any thread.
+     * Compares before this member serves. Any thread.
      *
      * @return completes if no member that responds differs; otherwise this member stops. With automatic rejoin it waits for a majority
      *     instead, and stops only if that contradicts it
@@ -132,7 +132,7 @@ public final class CorruptionChecks {
                 // decides.
                 LOGGER.warn(
                         "{}, and no majority agrees yet; not serving until one does. Start the other members", reason);
-                runtime.schedule(lane, UNDECIDED_INTERVAL, () -> compareAtStart(passed));
+                runtime.schedule(lane, INTERVAL_AFTER_DISAGREEMENT, () -> compareAtStart(passed));
             } else {
                 verdicts.forEach(this::raise);
                 passed.complete(null);
@@ -149,7 +149,7 @@ public final class CorruptionChecks {
         gather((histories, rows) -> {
             Set<MemberId> compared = new TreeSet<>(histories.keySet());
             compared.retainAll(rows.keySet());
-            then.accept(areEqual(histories) && areEqual(rows) ? compared : Set.of());
+            then.accept(verdict(histories).isClean() && verdict(rows).isClean() ? compared : Set.of());
         });
     }
 
@@ -159,10 +159,6 @@ public final class CorruptionChecks {
                 0,
                 own -> askForNewest(
                         own, reports -> states.gather(others(), rows -> then.accept(comparable(own, reports), rows))));
-    }
-
-    private static boolean areEqual(Map<MemberId, Integer> hashes) {
-        return Set.copyOf(hashes.values()).size() <= 1;
     }
 
     private MemberId self() {

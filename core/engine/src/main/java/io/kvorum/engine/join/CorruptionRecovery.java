@@ -26,9 +26,6 @@ public final class CorruptionRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionRecovery.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** A comparison reads all data on every member. */
-    private static final Duration INTERVAL_AFTER_DISAGREEMENT = Duration.ofSeconds(10);
-
     /** The member ID of an alarm that names no member. */
     private static final long WHOLE_CLUSTER = 0;
 
@@ -91,7 +88,7 @@ public final class CorruptionRecovery {
                     clearAlarm(WHOLE_CLUSTER, "the cluster");
                 }
             }
-            checkAfter(agreed ? INTERVAL : INTERVAL_AFTER_DISAGREEMENT);
+            checkAfter(agreed ? INTERVAL : CorruptionChecks.INTERVAL_AFTER_DISAGREEMENT);
         });
     }
 

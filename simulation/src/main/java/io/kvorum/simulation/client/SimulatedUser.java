@@ -139,11 +139,6 @@ public final class SimulatedUser {
         }
     }
 
-    /** Whether he has a token; it may count no more. */
-    boolean isLoggedIn() {
-        return token.isPresent();
-    }
-
     private RequestContext context() {
         return RequestContext.background(RequestContext.NO_DEADLINE, token, Runnable::run);
     }

@@ -269,7 +269,7 @@ public final class SimulatedWatcher {
         public void fail(KvorumException failure) {
             if (failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)
                     || failure.is(ErrorCode.CORRUPT)
-                    || !created && (withToken || user.isLoggedIn())) {
+                    || !created && withToken) {
                 // A new member may be none that serves watchers yet, or cannot find out whose token this is: another
                 // one can.
                 if (stream == this) {

@@ -13,6 +13,7 @@ import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -224,7 +225,7 @@ final class RatisNode implements AutoCloseable {
      * its next election timeout, without waiting for the removal to commit.
      */
     boolean wasLeftOut() {
-        return (info().isCandidate() || info().isLeader()) && !isVoter();
+        return (info().isCandidate() || info().isLeader()) && !isVoter() && !hasRole(RaftPeerRole.LISTENER);
     }
 
     /** Whether a shutdown has finished and released the directory. */
@@ -233,7 +234,11 @@ final class RatisNode implements AutoCloseable {
     }
 
     private boolean isVoter() {
-        return configuration().getCurrentPeers().stream()
+        return hasRole(RaftPeerRole.FOLLOWER);
+    }
+
+    private boolean hasRole(RaftPeerRole role) {
+        return configuration().getCurrentPeers(role).stream()
                 .anyMatch(peer -> peer.getId().equals(server.getId()));
     }
 

@@ -149,6 +149,11 @@ final class ClusterMember {
         peers.throwOnNextAppend();
     }
 
+    /** The transport keeps its current peers, so it still accepts a member that is removed. */
+    void ignorePeerUpdates() {
+        peers.ignorePeerUpdates();
+    }
+
     void heal() {
         peers.heal();
     }

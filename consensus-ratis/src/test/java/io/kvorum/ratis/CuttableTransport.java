@@ -24,6 +24,7 @@ final class CuttableTransport implements PeerTransport {
     private final AtomicInteger voteRequests = new AtomicInteger();
     private final AtomicBoolean throwNext = new AtomicBoolean();
     private volatile boolean cut;
+    private volatile boolean ignoringPeerUpdates;
 
     CuttableTransport(PeerTransport transport) {
         this.transport = transport;
@@ -42,6 +43,10 @@ final class CuttableTransport implements PeerTransport {
         throwNext.set(true);
     }
 
+    void ignorePeerUpdates() {
+        ignoringPeerUpdates = true;
+    }
+
     void heal() {
         cut = false;
     }
@@ -57,7 +62,9 @@ final class CuttableTransport implements PeerTransport {
 
     @Override
     public void setPeers(Membership membership) {
-        transport.setPeers(membership);
+        if (!ignoringPeerUpdates) {
+            transport.setPeers(membership);
+        }
     }
 
     @Override

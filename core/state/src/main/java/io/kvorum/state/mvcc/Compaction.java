@@ -108,6 +108,11 @@ final class Compaction {
         return finished;
     }
 
+    /** Any thread. */
+    long bufferedBytes() {
+        return obsolete.bytes();
+    }
+
     /** Whether the hash of one that readers know is missing. */
     boolean hasUnhashed(long published) {
         synchronized (unhashed) {

@@ -14,7 +14,7 @@ final class MvccMetrics {
     private final Counter compactedRevisions;
     private final LongAdder putBytes = new LongAdder();
 
-    MvccMetrics(Metrics metrics, MvccStore store) {
+    MvccMetrics(Metrics metrics, MvccStore store, Compaction compaction) {
         puts = metrics.counter("etcd_mvcc_put_total", "Total number of puts seen by this member.");
         deletes = metrics.counter("etcd_mvcc_delete_total", "Total number of deletes seen by this member.");
         ranges = metrics.counter("etcd_mvcc_range_total", "Total number of ranges seen by this member.");
@@ -37,6 +37,10 @@ final class MvccMetrics {
                 "etcd_debugging_mvcc_compact_revision",
                 "The revision of the last compaction in store.",
                 store::compactRevision);
+        metrics.gauge(
+                "kvorum_mvcc_compaction_buffer_bytes",
+                "Heap taken by the revisions that a compaction has yet to delete from the storage.",
+                compaction::bufferedBytes);
     }
 
     void put(long bytes) {

@@ -79,8 +79,8 @@ public final class MvccStore implements History {
         this.written = new RowCache(rowCacheBytes / 2);
         this.fetched = new FetchedRows(rowCacheBytes / 2);
         this.rowReader = new RowReader(backend, written, fetched);
-        this.metrics = new MvccMetrics(metrics, this);
         this.compaction = new Compaction(index);
+        this.metrics = new MvccMetrics(metrics, this, compaction);
         this.hasher = new KeyHasher(this, backend, index);
         this.historyReader = new HistoryReader(this, backend);
     }

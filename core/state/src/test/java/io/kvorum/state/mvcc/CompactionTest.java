@@ -60,6 +60,20 @@ class CompactionTest {
     }
 
     @Test
+    void theSortBufferIsReportedUntilItsRowsAreDeleted() {
+        for (int i = 0; i < 40; i++) {
+            fixture.put("key", "v" + i);
+        }
+        fixture.compact(41);
+        fixture.compactStep(10);
+        assertThat(fixture.metrics().value("kvorum_mvcc_compaction_buffer_bytes"))
+                .isPositive();
+        fixture.compactStep(100);
+        assertThat(fixture.metrics().value("kvorum_mvcc_compaction_buffer_bytes"))
+                .isZero();
+    }
+
+    @Test
     void rowsAreDeletedInTheOrderOfTheirRevisions() {
         for (int i = 0; i < 40; i++) {
             fixture.put("key" + i % 4, "v" + i);

@@ -42,6 +42,9 @@ final class Compaction {
 
     private final ObsoleteRows obsolete = new ObsoleteRows();
 
+    /** Published once per step, so that adding a row needs no volatile write. */
+    private volatile long bufferedBytes;
+
     /** Whether the pass waits until the obsolete rows are deleted. */
     private boolean deleting;
 
@@ -56,6 +59,7 @@ final class Compaction {
         pass = NEVER;
         position = null;
         obsolete.clear();
+        bufferedBytes = 0;
         deleting = false;
         undrained = false;
         takeUnhashed(Long.MAX_VALUE);
@@ -110,7 +114,7 @@ final class Compaction {
 
     /** Any thread. */
     long bufferedBytes() {
-        return obsolete.bytes();
+        return bufferedBytes;
     }
 
     /** Whether the hash of one that readers know is missing. */
@@ -158,10 +162,12 @@ final class Compaction {
             int removalsMax = (int) Math.min(Integer.MAX_VALUE, (long) INDEX_REMOVALS_PER_ROW * revisionsMax);
             position = index.compact(position, new IndexCompactor(pass, removalsMax, obsolete::add));
             if (position != null && !obsolete.isFull()) {
+                bufferedBytes = obsolete.bytes();
                 return 0;
             }
         }
         int deleted = obsolete.take(revisionsMax, key -> batch.delete(EngineRows.KEYS, key));
+        bufferedBytes = obsolete.bytes();
         deleting = !obsolete.isEmpty();
         if (!deleting && position == null) {
             batch.put(EngineRows.FACTS, FINISHED, RevisionBytes.ofNumber(pass));

@@ -24,7 +24,6 @@ public final class ObsoleteRows {
 
     private final TreeMap<Long, Bucket> buckets = new TreeMap<>();
     private long rows;
-    private volatile long bytes;
 
     private static final class Bucket {
         /** The main revision's offset in the bucket, then the sub-revision. */
@@ -42,21 +41,16 @@ public final class ObsoleteRows {
         }
         bucket.entries[bucket.size++] = (main & (1 << BUCKET_SHIFT) - 1) << Integer.SIZE | sub;
         rows++;
-        updateBytes();
     }
 
     /** Whether the rows should be taken before more are added. */
     public boolean isFull() {
-        return bytes >= BYTES_MAX;
+        return bytes() >= BYTES_MAX;
     }
 
-    /** An estimate of the heap that the rows take. Any thread. */
+    /** An estimate of the heap that the rows take. */
     public long bytes() {
-        return bytes;
-    }
-
-    private void updateBytes() {
-        bytes = rows * ROW_BYTES + (long) buckets.size() * BUCKET_BYTES;
+        return rows * ROW_BYTES + (long) buckets.size() * BUCKET_BYTES;
     }
 
     public boolean isEmpty() {
@@ -80,13 +74,11 @@ public final class ObsoleteRows {
                 buckets.pollFirstEntry();
             }
         }
-        updateBytes();
         return count;
     }
 
     public void clear() {
         buckets.clear();
         rows = 0;
-        updateBytes();
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -38,6 +39,7 @@ record Rules(String text, List<Limit> limits) {
         Map<String, String> fields = new HashMap<>();
         for (String field : rule.split("\\s+", -1)) {
             String[] parts = field.split("=", 2);
+            parts[0] = parts[0].toLowerCase(Locale.ROOT);
             if (!FIELDS.contains(parts[0])) {
                 throw new IllegalArgumentException(
                         "\"" + parts[0] + "\" is not a field; use " + String.join(", ", FIELDS));
@@ -77,13 +79,13 @@ record Rules(String text, List<Limit> limits) {
     }
 
     private static Optional<Limit.Rate> rate(String text, String user) {
-        if (text.equals("unlimited")) {
+        if (text.equalsIgnoreCase("unlimited")) {
             if (user.isEmpty() || user.equals(Limit.EACH_USER)) {
                 throw new IllegalArgumentException("unlimited only exempts one user from a user=* rule; add user=NAME");
             }
             return Optional.empty();
         }
-        Matcher rate = RATE.matcher(text);
+        Matcher rate = RATE.matcher(text.toLowerCase(Locale.ROOT));
         if (!rate.matches()) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not a rate; write a number from 1 to 9999999 and /s, /m or /h, such as 100/s");

@@ -23,6 +23,16 @@ final class RulesTest {
         assertThat(RateLimitFactory.RULES.defaultValue()).contains(Rules.parse(" "));
     }
 
+    @Test
+    void onlyUsersAndPrefixesAreCaseSensitive() {
+        assertThat(Rules.parse("User=Ann Prefix=/A Writes=100/S, USER=Bo READS=Unlimited")
+                        .limits())
+                .isEqualTo(Rules.parse("user=Ann prefix=/A writes=100/s, user=Bo reads=unlimited")
+                        .limits())
+                .extracting(Limit::user)
+                .containsExactly("Ann", "Bo");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

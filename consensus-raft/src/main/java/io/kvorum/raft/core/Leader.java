@@ -1,7 +1,6 @@
 package io.kvorum.raft.core;
 
 import io.kvorum.raft.core.log.LogEntry;
-import io.kvorum.raft.core.log.LogStall;
 import io.kvorum.raft.core.log.TermRuns;
 import io.kvorum.raft.core.message.ForwardGate;
 import io.kvorum.raft.core.message.ForwardedCommand;
@@ -27,7 +26,7 @@ final class Leader extends Role {
     private final Replication replication;
     private final ReadRounds reads;
     private final LackOfSpace lackOfSpace;
-    private final LogStall logStall;
+    private final SlowLog slowLog;
     private final ForwardGate gate;
     private Optional<MemberId> transferTarget = Optional.empty();
     private boolean leaving;
@@ -39,7 +38,7 @@ final class Leader extends Role {
         this.reads = new ReadRounds(member);
         this.gate = member.beginForwardGate();
         this.lackOfSpace = new LackOfSpace(member, replication);
-        this.logStall = new LogStall(member.log().pipeline(), member.settings().electionTicks());
+        this.slowLog = new SlowLog(member, replication);
     }
 
     /** Appends the first entry of the term; committing it commits whatever earlier leaders left. */
@@ -76,7 +75,7 @@ final class Leader extends Role {
                 return;
             }
         }
-        if (logStall.tick() && !member.majority().isOnly(member.self())) {
+        if (slowLog.tick()) {
             handOver();
             stepDown(StepDown.SLOW_LOG);
             return;

@@ -176,6 +176,10 @@ final class CoreMember {
         return !unstored.isEmpty();
     }
 
+    int unstoredBatches() {
+        return unstored.size();
+    }
+
     /** Makes the oldest part durable and sends what waited for it. */
     void storeOne(Consumer<Envelope> network) {
         Ready ready = unstored.removeFirst();

@@ -24,4 +24,9 @@ public final class LogStall {
         }
         return ticks >= limit;
     }
+
+    /** How long the current stall has lasted. */
+    public int ticks() {
+        return ticks;
+    }
 }

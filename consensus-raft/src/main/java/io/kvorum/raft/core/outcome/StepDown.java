@@ -4,7 +4,7 @@ package io.kvorum.raft.core.outcome;
 public enum StepDown {
     /** It did not hear from a majority for an election timeout. */
     NO_QUORUM,
-    /** Nothing that it writes became durable for an election timeout, so it could not apply what the others commit. */
+    /** Nothing that it writes became durable for an election timeout, and another voter is much faster. */
     SLOW_LOG,
     /** It is no member any more, and somebody else can lead. */
     REMOVED

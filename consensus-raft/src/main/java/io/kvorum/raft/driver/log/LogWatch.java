@@ -11,6 +11,9 @@ public final class LogWatch {
     /** Before the first part of a life is durable the log makes its files: so many election timeouts are no stall then. */
     private static final int FIRST_TIMEOUTS = 10;
 
+    /** A leader that has not stepped down after a stall of so many election timeouts has no faster follower. */
+    private static final int LEADER_TIMEOUTS = 5;
+
     private final int electionTicks;
     private long storedBefore;
     private int ticksWithoutStoring;
@@ -26,7 +29,7 @@ public final class LogWatch {
      *
      * @param given the last part that was given to the log
      * @param stored the last part that is durable
-     * @param stepsDown this member leads others: when its log stalls it steps down, and says so then
+     * @param stepsDown this member leads others, so it may be about to step down and report the stall then
      */
     public void tick(boolean lacksSpaceNow, long given, long stored, boolean stepsDown) {
         space(lacksSpaceNow);
@@ -34,7 +37,7 @@ public final class LogWatch {
         storedBefore = stored;
         // A log without space waits for space, which is told already.
         ticksWithoutStoring = waits && !lacksSpaceNow ? ticksWithoutStoring + 1 : 0;
-        if (stalled() && !stallTold && !stepsDown) {
+        if (stalled() && !stallTold && (!stepsDown || ticksWithoutStoring >= LEADER_TIMEOUTS * electionTicks)) {
             stallTold = true;
             LOG.warn("the write-ahead log completed no sync for an election timeout: until it does, this"
                     + " member acknowledges no writes and casts no votes; check the log's disk");

@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
       <artifactId>kvorum-state</artifactId>
     </dependency>
     <dependency>

@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
       <artifactId>kvorum-spi</artifactId>
     </dependency>
     <dependency>

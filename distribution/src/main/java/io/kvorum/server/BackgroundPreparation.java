@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.plugin.InstalledPlugins;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs {@code kvorum prepare} for a server that was started from an archive as it was unpacked, so that its next start is a fast one.
@@ -76,7 +78,9 @@ final class BackgroundPreparation {
                 prepareExclusively();
             }
         } catch (IOException failure) {
-            LOG.atInfo().addKeyValue("reason", failure.toString()).log("failed to prepare fast startup");
+            LogFields.at(LOG, Level.INFO)
+                    .addKeyValue("reason", failure.toString())
+                    .log("failed to prepare fast startup");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -94,7 +98,7 @@ final class BackgroundPreparation {
     }
 
     private void prepare() throws IOException, InterruptedException {
-        LOG.atInfo()
+        LogFields.at(LOG, Level.INFO)
                 .addKeyValue("directory", home.resolve("lib/prepared"))
                 .log("preparing fast startup in the background (runs once; --prepare-after=0s disables it)");
         String launcher = home.resolve("bin/kvorum").toString();
@@ -105,7 +109,7 @@ final class BackgroundPreparation {
         Thread end = new Thread(() -> end(process), "kvorum-prepare-end");
         Runtime.getRuntime().addShutdownHook(end);
         int status = process.waitFor();
-        LOG.atInfo()
+        LogFields.at(LOG, Level.INFO)
                 .addKeyValue("status", status)
                 .log(status == 0 ? "prepared fast startup" : "failed to prepare fast startup");
     }

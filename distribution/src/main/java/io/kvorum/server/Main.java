@@ -1,6 +1,7 @@
 package io.kvorum.server;
 
 import io.kvorum.engine.lifecycle.Stop;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.SystemNameService;
 import io.kvorum.server.config.BuildDefaults;
 import io.kvorum.server.config.Configuration;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The server process: the only place that ends it. */
 public final class Main {
@@ -108,7 +110,9 @@ public final class Main {
         } catch (RemovedMemberException removed) {
             return 0;
         } catch (ComponentException failure) {
-            logger().atError().addKeyValue("error", failure.getMessage()).log("the member cannot start");
+            LogFields.at(logger(), Level.ERROR)
+                    .addKeyValue("error", failure.getMessage())
+                    .log("the member cannot start");
             logger().debug("details", failure);
             return 1;
         }
@@ -121,7 +125,9 @@ public final class Main {
                     .orElseGet(() -> new RestoreCommand(arguments).run(environment, InstalledPlugins::registry)));
             return 0;
         } catch (ComponentException failure) {
-            logger().atError().addKeyValue("error", failure.getMessage()).log("the snapshot cannot be restored");
+            LogFields.at(logger(), Level.ERROR)
+                    .addKeyValue("error", failure.getMessage())
+                    .log("the snapshot cannot be restored");
             logger().debug("details", failure);
             return 1;
         }
@@ -143,7 +149,9 @@ public final class Main {
             if (problem.commandLine()) {
                 System.err.println(problem.message());
             } else {
-                logger().atError().addKeyValue("error", problem.message()).log("failed to verify flags");
+                LogFields.at(logger(), Level.ERROR)
+                        .addKeyValue("error", problem.message())
+                        .log("failed to verify flags");
             }
         }
         if (wrong.exitCode() == 2) {
@@ -183,7 +191,7 @@ public final class Main {
         if (ProcessMetrics.openFilesMax() <= OPEN_FILES_TOO_FEW) {
             throw new ComponentException("file descriptor limit of etcd process is too low; please set higher");
         }
-        logger().atInfo()
+        LogFields.at(logger(), Level.INFO)
                 .addKeyValue("name", configuration.get(MemberSettings.NAME))
                 .addKeyValue("data-dir", configuration.dataDirectory())
                 .addKeyValue(
@@ -204,12 +212,12 @@ public final class Main {
     }
 
     private static void announce(Node node) {
-        logger().atInfo()
+        LogFields.at(logger(), Level.INFO)
                 .addKeyValue("member-id", node.identity().memberId())
                 .addKeyValue("cluster-id", Long.toHexString(node.identity().clusterId()))
                 .log("ready to serve client requests");
         node.clientAddresses()
-                .forEach(served -> logger().atInfo()
+                .forEach(served -> LogFields.at(logger(), Level.INFO)
                         .addKeyValue("traffic", served.traffic())
                         .addKeyValue("address", served.url().replaceFirst("^[a-z]+:(//)?", ""))
                         .log(

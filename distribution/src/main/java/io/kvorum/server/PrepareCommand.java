@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The training run of {@code kvorum prepare}. The launcher calls {@code prepare training [SETTINGS]}, which starts a member in a
@@ -102,8 +104,7 @@ final class PrepareCommand {
     }
 
     private static void warn(String message, Exception reason) {
-        LoggerFactory.getLogger(PrepareCommand.class)
-                .atWarn()
+        LogFields.at(LoggerFactory.getLogger(PrepareCommand.class), Level.WARN)
                 .addKeyValue("reason", reason.toString())
                 .log(message);
     }

@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.formats.log.LogFields;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Tells systemd how far this process is (C80), by the socket that it names to a unit with {@code Type=notify}. Java has no
@@ -31,7 +33,7 @@ final class SystemdNotice {
         String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
         boolean sendable = (socket.startsWith("/") || socket.startsWith("@")) && Epoll.isAvailable();
         if (!socket.isEmpty() && !sendable) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("socket", socket)
                     .log("systemd expects a readiness notification that Kvorum cannot send on this platform,"
                             + " and will stop this process; set Type=exec instead of Type=notify in the unit");
@@ -78,7 +80,7 @@ final class SystemdNotice {
                 sender.close();
             }
         } catch (IOException failure) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("state", state)
                     .addKeyValue("socket", socket)
                     .addKeyValue("error", failure.toString())

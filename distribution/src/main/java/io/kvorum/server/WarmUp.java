@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.logging.SilentThreads;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Calls a second member, with data of its own, as clients will call the first one: so that these find code that the JVM has compiled.
@@ -76,7 +78,7 @@ final class WarmUp {
         try {
             calls.get(longest.toMillis() + END_MILLISECONDS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
-            LOG.atInfo()
+            LogFields.at(LOG, Level.INFO)
                     .addKeyValue("reason", failure.getCause().toString())
                     .log("warm-up failed; the first requests will be slower");
         } catch (TimeoutException late) {

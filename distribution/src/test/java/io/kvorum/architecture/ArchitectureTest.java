@@ -209,7 +209,7 @@ final class ArchitectureTest {
                             "io.kvorum.engine..",
                             "io.kvorum.server..",
                             "io.kvorum.client..",
-                            "io.kvorum.formats",
+                            "io.kvorum.formats..",
                             "io.kvorum.tls.."))));
 
     @ArchTest

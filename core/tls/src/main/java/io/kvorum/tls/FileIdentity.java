@@ -1,11 +1,13 @@
 package io.kvorum.tls;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.tls.TlsCredentials;
 import io.kvorum.spi.tls.TlsIdentity;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * One side of TLS connections, from files. Each call of {@link #current()} looks whether their content has changed, so that
@@ -81,10 +83,12 @@ public final class FileIdentity implements TlsIdentity {
             credentials = read;
             refused = null;
             reader.warnings().forEach(LOG::warn);
-            LOG.atInfo().addKeyValue("files", now.names()).log("TLS files have changed; new connections use them");
+            LogFields.at(LOG, Level.INFO)
+                    .addKeyValue("files", now.names())
+                    .log("TLS files have changed; new connections use them");
         } else {
             refused = now;
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("error", String.join("; ", reader.problems()))
                     .log("TLS files have changed but are invalid; new connections keep using the previous ones");
         }

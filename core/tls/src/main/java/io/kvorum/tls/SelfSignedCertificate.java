@@ -1,5 +1,6 @@
 package io.kvorum.tls;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -36,6 +37,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Certificates that a server makes for itself, so that what others send is encrypted; who it is they do not tell (C26). */
 public final class SelfSignedCertificate {
@@ -84,7 +86,7 @@ public final class SelfSignedCertificate {
             if (!isPem(certificate) || !isPem(key)) {
                 Files.createDirectories(directory, ownerOnly(directory, "rwx------"));
                 make(certificate, key, hosts, years, strength);
-                LOG.atInfo()
+                LogFields.at(LOG, Level.INFO)
                         .addKeyValue("path", certificate)
                         .addKeyValue("hosts", hosts)
                         .log("generated a self-signed certificate, which clients and peers cannot verify");

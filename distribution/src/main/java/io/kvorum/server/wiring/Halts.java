@@ -2,6 +2,7 @@ package io.kvorum.server.wiring;
 
 import io.kvorum.engine.join.SecondClusterException;
 import io.kvorum.engine.lifecycle.Stop;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.LocalDirectory;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.member.Contexts;
@@ -15,6 +16,7 @@ import io.kvorum.spi.NewerDataException;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Classifies and logs why a member halted or failed to start. The directory must still be open. */
 record Halts(Configuration configuration, LocalDirectory directory) {
@@ -54,7 +56,7 @@ record Halts(Configuration configuration, LocalDirectory directory) {
     void log(Halt halt, Stop stop, boolean continues) {
         Throwable cause = halt.cause().orElse(null);
         if (continues) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("reason", stop.finding())
                     .log("stopping this member, and checking whether it can start again");
         } else if (stop.kind() == Stop.Kind.REMOVED) {
@@ -65,7 +67,7 @@ record Halts(Configuration configuration, LocalDirectory directory) {
             boolean needsNoStackTrace = cause instanceof DataLossException
                     || cause instanceof NewerDataException
                     || cause instanceof SecondClusterException;
-            LOG.atError()
+            LogFields.at(LOG, Level.ERROR)
                     .setCause(needsNoStackTrace ? null : cause)
                     .addKeyValue("reason", stop.failure().getMessage())
                     .log("stopping this member after a fatal error");

@@ -3,6 +3,7 @@ package io.kvorum.server.wiring;
 import com.google.inject.Injector;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.clients.ClientPort;
 import io.kvorum.server.config.Configuration;
@@ -36,6 +37,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The steps that start a serving member. Guice creates an object when a step first requests it, and {@link OpenResources} closes the
@@ -108,7 +110,7 @@ final class Startup {
 
     private void logPlugins() {
         for (Part part : configuration.parts().all()) {
-            LOG.atInfo()
+            LogFields.at(LOG, Level.INFO)
                     .addKeyValue(part.port().prefix(), part.name())
                     .addKeyValue("plug-in", part.origin())
                     .log("using plug-in");

@@ -119,10 +119,10 @@ final class AuditLog implements AutoCloseable {
             torn = false;
         } catch (IOException failure) {
             torn = true;
-            LOGGER.atError()
-                    .setCause(failure)
-                    .addKeyValue("file", path)
-                    .log("failed to write to the audit log; lines are dropped until the file is writable again");
+            LOGGER.error(
+                    "failed to write to the audit log; lines are dropped until the file is writable again: {}",
+                    path,
+                    failure);
             synchronized (queue) {
                 lose(lines.size());
             }

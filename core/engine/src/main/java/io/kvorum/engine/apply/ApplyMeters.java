@@ -1,6 +1,7 @@
 package io.kvorum.engine.apply;
 
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.Metrics.Counter;
@@ -114,7 +115,7 @@ final class ApplyMeters {
         long took = clock.nanoseconds() - begun;
         if (took > slowNanoseconds) {
             slow.increment();
-            LOGGER.atLevel(slowLevel)
+            LogFields.at(LOGGER, slowLevel)
                     .addKeyValue("took", took / 1_000 / 1_000.0 + "ms")
                     .addKeyValue("expected-duration", slowNanoseconds / 1_000_000 + "ms")
                     .addKeyValue("entries", entries)

@@ -2,6 +2,7 @@ package io.kvorum.engine.apply;
 
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.Checkpointing;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -16,6 +17,7 @@ import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Takes each {@link IndexCheckpoint} that is due through its steps, one checkpoint at a time. The file is written on a lane for slow work.
@@ -114,7 +116,7 @@ final class CheckpointRunner implements Component {
         } catch (CancellationException unwanted) {
             return false;
         } catch (IOException failure) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("error", failure.toString())
                     .log("failed to write a checkpoint of the key index; the next startup will take longer");
             return false;

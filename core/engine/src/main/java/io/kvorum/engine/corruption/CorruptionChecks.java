@@ -8,6 +8,7 @@ import io.kvorum.engine.apply.EntryHashes;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.read.ReadGate;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerChannel;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Compares this member's history, and all else that members have alike, with that of the others (R320). The leader looks from time to time and raises the alarm; a
@@ -242,7 +244,7 @@ public final class CorruptionChecks {
                             end.run();
                             HashVerdict verdict = verdict(hashes);
                             if (!verdict.isClean()) {
-                                LOGGER.atError()
+                                LogFields.at(LOGGER, Level.ERROR)
                                         .addKeyValue("hashes", hashes)
                                         .addKeyValue("deviating", describe(verdict))
                                         .log("members have different data at the same log index");
@@ -272,7 +274,7 @@ public final class CorruptionChecks {
         long newest = hashing.newestRevision();
         reports.forEach((member, report) -> {
             if (report.newestRevision() > newest) {
-                LOGGER.atError()
+                LogFields.at(LOGGER, Level.ERROR)
                         .addKeyValue("leader-revision", newest)
                         .addKeyValue("follower-revision", report.newestRevision())
                         .addKeyValue("follower-peer-id", member)
@@ -286,7 +288,7 @@ public final class CorruptionChecks {
         Map<MemberId, Integer> hashes = comparable(own, reports);
         HashVerdict verdict = verdict(hashes);
         if (!verdict.isClean()) {
-            LOGGER.atError()
+            LogFields.at(LOGGER, Level.ERROR)
                     .addKeyValue("revision", own.hashRevision())
                     .addKeyValue("compact-revision", own.compactRevision())
                     .addKeyValue("hashes", hashes)

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.HashKVResponse;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerChannel;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * One question to other members: the hash of their history up to a revision. Who has not come that far is asked again until
@@ -107,7 +109,7 @@ final class HashInquiry {
     /** @param reason why it said nothing; null if it did */
     private void end(MemberId member, String reason) {
         if (reason != null) {
-            LOGGER.atWarn()
+            LogFields.at(LOGGER, Level.WARN)
                     .addKeyValue("remote-peer-id", member)
                     .addKeyValue("revision", revision)
                     .addKeyValue("error", reason)

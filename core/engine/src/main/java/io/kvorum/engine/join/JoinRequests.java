@@ -8,6 +8,7 @@ import io.kvorum.engine.join.JoinMessage.Declined;
 import io.kvorum.engine.join.JoinMessage.Reason;
 import io.kvorum.engine.join.JoinMessage.Request;
 import io.kvorum.engine.membership.PeerUrls;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.state.cluster.ClusterView;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The leader's handling of a request, up to the addition of the learner. Confined to the apply lane. */
 final class JoinRequests {
@@ -205,7 +207,7 @@ final class JoinRequests {
                         "the leader could not add the learner: " + failure.get().text()));
                 return;
             }
-            LOG.atInfo()
+            LogFields.at(LOG, Level.INFO)
                     .addKeyValue("member-id", id)
                     .addKeyValue("peer-urls", request.peerUrls())
                     .log(old.map(member -> "added a learner to replace member " + JoinIds.idOf(member))

@@ -9,6 +9,7 @@ import io.kvorum.engine.join.JoinIds;
 import io.kvorum.engine.join.LocalData;
 import io.kvorum.engine.join.SecondClusterException;
 import io.kvorum.engine.lifecycle.Inspection.Identity;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Decides when a process founds a cluster, joins one, restarts its member or gives up its data.
@@ -166,7 +168,7 @@ public final class LifeCycle {
             evidence.confirmExistence();
         }
         if (data instanceof LocalData.Lost) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("reason", problem.map(Stop::finding).orElse("only the write-ahead log is left"))
                     .log("this member's data is unusable; asking the cluster to replace the member");
             directory.requireReplaceable();
@@ -298,7 +300,9 @@ public final class LifeCycle {
                 directory.setDataAside();
             }
             record(join.clusterId(), join.id());
-            LOG.atInfo().addKeyValue("member-id", join.id()).log("admitted to the cluster; catching up");
+            LogFields.at(LOG, Level.INFO)
+                    .addKeyValue("member-id", join.id())
+                    .log("admitted to the cluster; catching up");
             enter(new Bootstrap.Join(join.membership()));
         }
 

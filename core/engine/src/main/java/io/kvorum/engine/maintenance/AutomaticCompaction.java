@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.CompactionResponse;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.HistoryRetention;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.access.Caller;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
@@ -81,7 +83,7 @@ public final class AutomaticCompaction {
             return;
         }
         underWay = true;
-        told.about(LOGGER.atInfo(), revision).log("starting auto {} compaction", told.mode);
+        told.about(LogFields.at(LOGGER, Level.INFO), revision).log("starting auto {} compaction", told.mode);
         long begun = runtime.clock().nanoseconds();
         CompactionRequest request =
                 CompactionRequest.newBuilder().setRevision(revision).build();
@@ -91,7 +93,7 @@ public final class AutomaticCompaction {
                 underWay = false;
                 onSuccess.run();
                 Duration took = Duration.ofNanos(runtime.clock().nanoseconds() - begun);
-                told.about(LOGGER.atInfo(), revision)
+                told.about(LogFields.at(LOGGER, Level.INFO), revision)
                         .addKeyValue("took", text(took))
                         .log("completed auto {} compaction", told.mode);
             }
@@ -99,7 +101,7 @@ public final class AutomaticCompaction {
             @Override
             public void fail(KvorumException failure) {
                 underWay = false;
-                told.about(LOGGER.atWarn(), revision)
+                told.about(LogFields.at(LOGGER, Level.WARN), revision)
                         .addKeyValue("retry-interval", text(told.retry))
                         .addKeyValue("error", failure.getMessage())
                         .log("failed auto {} compaction", told.mode);

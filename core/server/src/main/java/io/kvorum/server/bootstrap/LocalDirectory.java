@@ -3,6 +3,7 @@ package io.kvorum.server.bootstrap;
 import io.kvorum.engine.join.LocalData;
 import io.kvorum.engine.lifecycle.Inspection;
 import io.kvorum.engine.lifecycle.MemberDirectory;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.directory.DataDirectory;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The data directory that the settings name. It is opened again whenever something else has changed it. Thread-safe. */
 public final class LocalDirectory implements MemberDirectory, AutoCloseable {
@@ -113,7 +115,7 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
     @Override
     public void setDataAside() {
         if (!isReplaced()) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("directory", current().moveDataAside())
                     .log("moved the old data aside; delete it when it is no longer needed");
         }

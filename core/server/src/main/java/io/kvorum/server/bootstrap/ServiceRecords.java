@@ -1,5 +1,6 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The members that DNS names for a domain (C71). One of them is this member: the one whose address is that of an
@@ -55,8 +57,9 @@ final class ServiceRecords {
         if (entries.isEmpty()) {
             throw new ComponentException("error setting up initial cluster: " + String.join("; ", failures));
         }
-        entries.forEach(
-                entry -> LOG.atInfo().addKeyValue("entry", entry).log("got bootstrap from DNS for etcd-server"));
+        entries.forEach(entry -> LogFields.at(LOG, Level.INFO)
+                .addKeyValue("entry", entry)
+                .log("got bootstrap from DNS for etcd-server"));
         InitialCluster cluster = InitialCluster.parse(String.join(",", entries));
         if (!cluster.urlsByName().containsKey(ownName)) {
             throw new ComponentException("cannot find local etcd member \"" + ownName + "\" in SRV records");

@@ -1,6 +1,7 @@
 package io.kvorum.server.bootstrap;
 
 import io.kvorum.formats.SrvRecord;
+import io.kvorum.formats.log.LogFields;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
 import javax.naming.NamingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The machine's own resolver, for services as for hosts: short names are completed as {@code /etc/resolv.conf} says. Host names are tried once a second for up to 30 seconds (C61): machines that start together
@@ -64,7 +66,7 @@ public final class SystemNameService implements NameService {
                 if (System.nanoTime() + PAUSE.toNanos() > deadline) {
                     throw unknown;
                 }
-                LOG.atWarn()
+                LogFields.at(LOG, Level.WARN)
                         .addKeyValue("host", host)
                         .addKeyValue("retry-interval", PAUSE)
                         .log("failed to resolve URL Host");

@@ -1,5 +1,6 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Finds the members of a new cluster in another one (C72): each registers under a common token, and all wait until as many
@@ -64,14 +66,14 @@ final class TokenDiscovery {
         int size = size();
         List<Registry.Entry> members = membersWithPlaceForUs();
         while (members.size() < size) {
-            LOG.atInfo()
+            LogFields.at(LOG, Level.INFO)
                     .addKeyValue("clusterSize", size)
                     .addKeyValue("found-peers", members.size())
                     .log("waiting for peers from discovery service");
             pause.pause(POLL_INTERVAL);
             members = membersWithPlaceForUs();
         }
-        LOG.atInfo()
+        LogFields.at(LOG, Level.INFO)
                 .addKeyValue("clusterSize", size)
                 .addKeyValue("found-peers", members.size())
                 .log("found all needed peers from discovery service");
@@ -114,7 +116,7 @@ final class TokenDiscovery {
                 return step.run();
             } catch (Registry.UnavailableException unavailable) {
                 Duration wait = Duration.ofSeconds(1L << Math.min(attempt, DOUBLINGS_MAX));
-                LOG.atWarn()
+                LogFields.at(LOG, Level.WARN)
                         .addKeyValue("reason", what)
                         .addKeyValue("backoff", wait)
                         .addKeyValue("error", unavailable.getMessage())

@@ -1,5 +1,6 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.RunningCluster.KnownMember;
 import io.kvorum.spi.ComponentException;
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Whether this release may join a running cluster (C64): the cluster's version, as its members say it, must not be above
@@ -52,7 +54,7 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
             if (text.isPresent()) {
                 Optional<Version> version = Version.parse(text.get());
                 if (version.isEmpty()) {
-                    LOG.atWarn()
+                    LogFields.at(LOG, Level.WARN)
                             .addKeyValue("remote-member-id", member.id())
                             .addKeyValue("remote-member-cluster-version", text.get())
                             .log("failed to parse cluster version of remote member");
@@ -64,7 +66,7 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
     }
 
     private ComponentException incompatible(KnownMember member, Version version, String how) {
-        LOG.atWarn()
+        LogFields.at(LOG, Level.WARN)
                 .addKeyValue("remote-member-id", member.id())
                 .addKeyValue("remote-member-cluster-version", version)
                 .addKeyValue("minimum-cluster-version-supported", OLDEST)

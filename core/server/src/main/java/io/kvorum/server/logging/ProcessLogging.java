@@ -1,5 +1,6 @@
 package io.kvorum.server.logging;
 
+import io.kvorum.formats.log.LogFields;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -16,6 +17,7 @@ public final class ProcessLogging {
     public static void selectProvider() {
         if (HAS_LOGBACK) {
             UnconfiguredLogback.choose();
+            LogFields.printedByLayout();
             return;
         }
         FallbackLogging.installIfNeeded();

@@ -1,5 +1,6 @@
 package io.kvorum.server.member;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * A leader that stops hands its leadership over (C82), to the voter that has been connected for the longest time, so that
@@ -43,9 +45,11 @@ public record Handover(MemberId self, Consensus consensus, PeerTransport peers, 
         }
         try {
             consensus.transferLeadership(heir.get()).toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            LOG.atInfo().addKeyValue("transferee-member-id", heir.get()).log("leadership transferred");
+            LogFields.at(LOG, Level.INFO)
+                    .addKeyValue("transferee-member-id", heir.get())
+                    .log("leadership transferred");
         } catch (ExecutionException | TimeoutException failure) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("transferee-member-id", heir.get())
                     .addKeyValue("error", failure.toString())
                     .log("leadership transfer failed");

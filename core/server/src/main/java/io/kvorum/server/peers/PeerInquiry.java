@@ -1,6 +1,7 @@
 package io.kvorum.server.peers;
 
 import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.ClusterInquiry;
 import io.kvorum.server.bootstrap.RunningCluster;
 import io.kvorum.server.bootstrap.RunningCluster.KnownMember;
@@ -108,7 +109,7 @@ public final class PeerInquiry implements ClusterInquiry, AutoCloseable {
             Throwable cause = failure instanceof ExecutionException wrapped ? wrapped.getCause() : failure;
             boolean reached = failure instanceof IllegalArgumentException
                     || HandshakeFailure.reason(cause).isPresent();
-            LOG.atLevel(reached ? Level.WARN : unreachable)
+            LogFields.at(LOG, reached ? Level.WARN : unreachable)
                     .addKeyValue("address", question.url())
                     .addKeyValue("error", cause instanceof TimeoutException ? "timed out" : reason(cause))
                     .log("failed to get cluster response");

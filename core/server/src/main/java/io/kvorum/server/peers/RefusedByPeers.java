@@ -1,5 +1,6 @@
 package io.kvorum.server.peers;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.peer.PeerRefusal;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -9,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
@@ -36,7 +38,7 @@ final class RefusedByPeers implements Consumer<PeerRefusal> {
             // Whoever asked for the removal may ask here, and is answered first.
             runtime.schedule(lane, DELAY, () -> runtime.halt(Removal.REASON, null));
         } else if (said.size() < SAID_MAX && said.add(refusal)) {
-            LoggingEventBuilder warning = LOG.atWarn().addKeyValue("details", refusal.sentence());
+            LoggingEventBuilder warning = LogFields.at(LOG, Level.WARN).addKeyValue("details", refusal.sentence());
             if (refusal.reason() == PeerRefusal.Reason.CLUSTER_MISMATCH) {
                 // Startup scripts such as Bitnami's look for this field of etcd's JSON log.
                 warning = warning.addKeyValue("error", "cluster ID mismatch");

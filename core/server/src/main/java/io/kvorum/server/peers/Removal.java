@@ -1,9 +1,11 @@
 package io.kvorum.server.peers;
 
 import io.kvorum.engine.cluster.OwnRemoval;
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.runtime.ThreadedNodeRuntime.Halt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The end of a member that its cluster has removed, in etcd's words. */
 public final class Removal {
@@ -18,7 +20,7 @@ public final class Removal {
     }
 
     public static void log() {
-        LOG.atWarn().addKeyValue("error", REASON).log("server error");
+        LogFields.at(LOG, Level.WARN).addKeyValue("error", REASON).log("server error");
         LOG.warn("data-dir used by this member must be removed");
     }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.server.peers;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.FeatureGate;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Where connections to other members come from with the feature gate SetMemberLocalAddr (C25): from an address that this member
@@ -34,7 +36,7 @@ record SourceAddresses(List<InetAddress> advertised) {
         UrlList urls = configuration.get(ClusterSettings.INITIAL_ADVERTISE_PEER_URLS);
         SourceAddresses sources = of(urls.urls());
         if (sources.advertised.isEmpty()) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("advertise-peer-urls", urls)
                     .log("unable to set a member local address due to lack of suitable local addresses: the"
                             + " feature gate SetMemberLocalAddr needs a peer URL with an IP address"

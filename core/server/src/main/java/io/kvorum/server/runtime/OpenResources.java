@@ -1,5 +1,6 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.formats.log.LogFields;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * What is open and has to be closed, in reverse order of opening. A part that fails to close, or does not come to an end
@@ -51,12 +53,12 @@ public final class OpenResources implements AutoCloseable {
             // Whoever interrupts the caller does not spare the parts below their closing: join() waits all the same.
             end.orTimeout(resource.limit().toMillis(), TimeUnit.MILLISECONDS)
                     .join()
-                    .ifPresent(failure -> LOG.atWarn()
+                    .ifPresent(failure -> LogFields.at(LOG, Level.WARN)
                             .setCause(failure)
                             .addKeyValue("part", resource.name())
                             .log("failed to close a component"));
         } catch (CompletionException overdue) {
-            LOG.atError()
+            LogFields.at(LOG, Level.ERROR)
                     .setCause(whereItIs(closer))
                     .addKeyValue("part", resource.name())
                     .addKeyValue("limit", resource.limit())

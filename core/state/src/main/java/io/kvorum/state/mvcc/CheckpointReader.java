@@ -35,9 +35,8 @@ final class CheckpointReader {
                 return new CheckpointReader(files, storage).readNewest();
             }
         } catch (IOException unusable) {
-            LOG.atInfo()
-                    .addKeyValue("reason", unusable.getMessage())
-                    .log("ignoring the checkpoint of the key index; this startup reads all rows");
+            LOG.info(
+                    "ignoring the checkpoint of the key index; this startup reads all rows: {}", unusable.getMessage());
             delete(files.full());
         }
         delete(files.differential());
@@ -71,9 +70,9 @@ final class CheckpointReader {
             differential.trailer().requireFit(storage);
             return Optional.of(differential);
         } catch (IOException unusable) {
-            LOG.atInfo()
-                    .addKeyValue("reason", unusable.getMessage())
-                    .log("ignoring the differential checkpoint of the key index; this startup reads more rows");
+            LOG.info(
+                    "ignoring the differential checkpoint of the key index; this startup reads more rows: {}",
+                    unusable.getMessage());
             delete(files.differential());
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.kvorum.transport.netty.tls;
 
+import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.tls.TlsIdentity;
 import io.netty.channel.Channel;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** What the TLS connections of one port share. Any thread. */
 public final class TlsListener {
@@ -129,7 +131,7 @@ public final class TlsListener {
         }
         String sentence = contexts.reason(reason).orElseGet(() -> String.valueOf(reason.getMessage()));
         if (telling.test(host + " " + sentence)) {
-            LOG.atWarn()
+            LogFields.at(LOG, Level.WARN)
                     .addKeyValue("remote-addr", connection.remoteAddress())
                     .addKeyValue("error", sentence)
                     .log("rejected connection on " + side + " endpoint");

@@ -44,6 +44,7 @@
     <module>core/server</module>
     <module>core/memory</module>
     <module>core/formats</module>
+    <module>core/isolation</module>
     <module>core/tls</module>
     <module>core/transport-netty</module>
 
@@ -1024,6 +1025,11 @@
               </configuration>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
         </plugin>
         <!-- Makes the templates of archetypes -->
         <plugin>

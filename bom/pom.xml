@@ -30,6 +30,8 @@
   <modules>
     <module>embedded</module>
     <module>member</module>
+    <module>client-shaded</module>
+    <module>isolated</module>
   </modules>
 
   <properties>
@@ -191,6 +193,21 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-member</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-client-shaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-isolation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-isolated</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -140,6 +140,19 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Separate builds use its jar. Its shaded client must not be on this class path -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-isolated</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.kvorum</groupId>
+          <artifactId>kvorum-client-shaded</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Separate builds use its jar: it has to be there before them -->
     <dependency>
       <groupId>io.kvorum</groupId>

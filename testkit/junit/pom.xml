@@ -28,6 +28,11 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-isolation</artifactId>
+      <version>${project.version}</version>
+    </dependency>
 
     <!-- What goes into the folder -->
     <dependency>
@@ -75,7 +80,7 @@
               <!-- By group, as the scope of a library that comes on several ways is not always that of the server -->
               <excludeGroupIds>org.junit.jupiter,org.junit.platform,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy</excludeGroupIds>
               <!-- Logging of a server process, and the native parts of TLS, for which the JDK stands in -->
-              <excludeArtifactIds>logback-classic,logback-core,jul-to-slf4j,netty-tcnative-boringssl-static</excludeArtifactIds>
+              <excludeArtifactIds>kvorum-isolation,logback-classic,logback-core,jul-to-slf4j,netty-tcnative-boringssl-static</excludeArtifactIds>
               <excludes>module-info.class,META-INF/versions/**,META-INF/maven/**,META-INF/*.SF,META-INF/*.RSA,META-INF/*.DSA</excludes>
               <outputDirectory>${kvorum.jar.content}/META-INF/kvorum/server</outputDirectory>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>

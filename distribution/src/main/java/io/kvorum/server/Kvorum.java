@@ -80,6 +80,16 @@ public final class Kvorum implements AutoCloseable {
     }
 
     /**
+     * The URL that {@link #client} connects to. It differs from {@link #clientEndpoint} if that one serves only HTTP, or requires TLS
+     * and another does not.
+     *
+     * @throws IllegalStateException if the server does not serve gRPC, or requires TLS and has no client options
+     */
+    public String grpcEndpoint() {
+        return client.endpoint();
+    }
+
+    /**
      * The services themselves, for a program that wants no socket in between. Any thread; answers come on other threads, and
      * requests are as the client's library would send them.
      */

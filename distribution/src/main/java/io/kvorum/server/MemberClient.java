@@ -38,7 +38,7 @@ final class MemberClient implements AutoCloseable {
         return client.get();
     }
 
-    private String endpoint() {
+    String endpoint() {
         String url = addresses.stream()
                 .filter(address -> List.of(address.traffic().split("\\+")).contains("grpc"))
                 .map(ServedAddress::url)

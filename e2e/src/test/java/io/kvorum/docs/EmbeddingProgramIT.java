@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A program with the one dependency that docs/embedding.md names, below a parent that manages a library of Kvorum down. What the start says
+ * A program with the dependency {@code kvorum-member} of docs/embedding.md, below a parent that manages a library of Kvorum down. What the start says
  * then is put into its POM, as it stands there, and that is all.
  */
 final class EmbeddingProgramIT {
@@ -42,7 +42,7 @@ final class EmbeddingProgramIT {
 
     @Test
     void itServesAsSoonAsItsPomSaysWhatTheStartAdvised() throws Exception {
-        fillIn("dependency", Page.of("docs/embedding.md").blocks("xml").get(0).code());
+        fillIn("dependency", Page.of("docs/embedding.md").blocks("xml").get(1).code());
         String refusal = buildAndRun(1);
         assertThat(refusal).contains("protobuf-java 4.35.0");
         Matcher advice = ADVICE.matcher(refusal);
@@ -59,6 +59,15 @@ final class EmbeddingProgramIT {
         Files.writeString(pom, Files.readString(pom).replace("kvorum-member", "kvorum-embedded"));
         assertThat(buildAndRun(0)).contains("\"revision\":\"2\"", "INFO").doesNotContain("DEBUG");
         assertThat(librariesOfTheProgram()).anyMatch(jar -> jar.startsWith("logback-classic"));
+    }
+
+    @Test
+    void theIsolatedMemberNeedsNoAdviceAndBringsNoLibrary() throws Exception {
+        fillIn("dependency", Page.of("docs/embedding.md").blocks("xml").get(0).code());
+        Path program = project.resolve("src/main/java/demo/Program.java");
+        Files.writeString(program, Files.readString(program).replace("io.kvorum.server.", "io.kvorum.isolated."));
+        assertThat(buildAndRun(0)).contains("\"revision\":\"2\"").doesNotContain("DEBUG", "SLF4J");
+        assertThat(librariesOfTheProgram()).isEmpty();
     }
 
     /** Without those of Kvorum, and by the names of their jars. */

@@ -56,13 +56,17 @@ final class SeparateBuild {
     private void installModules(Path parent, String prefix) throws IOException {
         try (Stream<Path> modules = Files.list(parent)) {
             for (Path module : modules.sorted().toList()) {
-                String artifact = prefix + module.getFileName();
-                Path jar = module.resolve("target").resolve(artifact + "-" + VERSION + ".jar");
-                if (Files.exists(jar)) {
-                    install(module.resolve("pom.xml"), artifact, "pom");
-                    install(jar, artifact, "jar");
-                }
+                installModule(module, prefix);
             }
+        }
+    }
+
+    private void installModule(Path module, String prefix) throws IOException {
+        String artifact = prefix + module.getFileName();
+        Path jar = module.resolve("target").resolve(artifact + "-" + VERSION + ".jar");
+        if (Files.exists(jar)) {
+            install(module.resolve("pom.xml"), artifact, "pom");
+            install(jar, artifact, "jar");
         }
     }
 
@@ -71,6 +75,9 @@ final class SeparateBuild {
         for (String name : List.of("embedded", "member")) {
             install(MODULES.resolve("bom/" + name + "/pom.xml"), "kvorum-" + name, "pom");
             new JarOutputStream(Files.newOutputStream(installed("kvorum-" + name, "jar")), new Manifest()).close();
+        }
+        for (String name : List.of("client-shaded", "isolated")) {
+            installModule(MODULES.resolve("bom/" + name), "kvorum-");
         }
     }
 

@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,39 +63,50 @@ final class SpringBootIT {
     /** Continuous integration fetches these before. */
     private static final Path VERSIONS = PROJECT.resolve("versions.txt");
 
+    private static final String EMBEDDED = "An embedded member";
+
+    private final Page page = Page.of("docs/spring-boot.md");
+
     @TempDir
     Path directory;
 
-    private Path project;
-    private SeparateBuild build;
-
-    @BeforeEach
-    void fillIn() throws IOException {
+    private static void assumeFetched(String artifact) throws IOException {
         for (String version : Files.readAllLines(VERSIONS)) {
-            Path tests = Path.of(
+            Path jar = Path.of(
                     System.getProperty("maven.local.repository", ""),
-                    "org/springframework/boot/spring-boot-starter-test",
+                    "org/springframework/boot",
+                    artifact,
                     version,
-                    "spring-boot-starter-test-" + version + ".jar");
-            assumeTrue(Files.exists(tests), "the Maven repository of this machine has no Spring Boot " + version);
+                    artifact + "-" + version + ".jar");
+            assumeTrue(Files.exists(jar), "the Maven repository of this machine has no Spring Boot " + version);
         }
-        build = new SeparateBuild(directory);
-        project = directory.resolve("shop");
-        build.copy(PROJECT, project);
-        Page page = Page.of("docs/spring-boot.md");
+    }
+
+    /** Copies a project, and adds the code of the page's sections that match. */
+    private Path project(SeparateBuild build, Path template, String dependencies, Predicate<String> sections)
+            throws IOException {
+        Path project = directory.resolve("shop");
+        build.copy(template, project);
         Path pom = project.resolve("pom.xml");
-        String dependencies = page.blocks("xml").get(0).code()
-                + CLIENT
-                + page.blocks("xml").get(1).code();
         Files.writeString(pom, Files.readString(pom).replace("<!-- dependencies -->", dependencies));
         for (Page.Block block : page.blocks("java")) {
-            boolean test = block.section().equals("A server for tests");
-            Path folder = project.resolve(test ? "src/test/java/demo" : "src/main/java/demo");
-            Files.createDirectories(folder);
-            Files.writeString(
-                    folder.resolve(nameIn(block.code()) + ".java"),
-                    (test ? IMPORTS : IMPORTS_OF_THE_APPLICATION) + block.code());
+            if (sections.test(block.section())) {
+                boolean test = block.section().equals("A server for tests");
+                Path folder =
+                        Files.createDirectories(project.resolve(test ? "src/test/java/demo" : "src/main/java/demo"));
+                Files.writeString(
+                        folder.resolve(nameIn(block.code()) + ".java"),
+                        (test ? IMPORTS : IMPORTS_OF_THE_APPLICATION) + block.code());
+            }
         }
+        return project;
+    }
+
+    private String dependencies(Predicate<String> sections) {
+        return page.blocks("xml").stream()
+                .filter(block -> sections.test(block.section()))
+                .map(Page.Block::code)
+                .collect(Collectors.joining());
     }
 
     private static String nameIn(String code) {
@@ -103,9 +118,61 @@ final class SpringBootIT {
     /** One test for both: most of its time is that of the first build, which fetches plug-ins. */
     @Test
     void thePageWorksWithBothLines() throws Exception {
+        assumeFetched("spring-boot-starter-test");
+        SeparateBuild build = new SeparateBuild(directory);
+        Predicate<String> sections = section -> !section.equals(EMBEDDED);
+        Path project = project(build, PROJECT, CLIENT + dependencies(sections), sections);
         for (String version : Files.readAllLines(VERSIONS)) {
             String output = build.run(project, "test", "-Dboot.version=" + version);
             assertThat(output).contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0");
         }
+    }
+
+    @Test
+    void theEmbeddedMemberWorksInAnExecutableJarWithConflictingLibraries() throws Exception {
+        assumeFetched("spring-boot-maven-plugin");
+        SeparateBuild build = new SeparateBuild(directory);
+        Path project =
+                project(build, Path.of("src/it/executable-jar"), dependencies(EMBEDDED::equals), EMBEDDED::equals);
+        Path jar = project.resolve("target/shop-1.0.jar");
+        for (String version : Files.readAllLines(VERSIONS)) {
+            Files.deleteIfExists(jar);
+            build.run(project, "package", "-Dboot.version=" + version);
+            try (JarFile content = new JarFile(jar.toFile())) {
+                assertThat(content.stream().map(JarEntry::getName))
+                        .contains(
+                                "BOOT-INF/lib/protobuf-java-3.25.5.jar", "BOOT-INF/lib/spring-boot-" + version + ".jar")
+                        .noneMatch(name -> name.matches("BOOT-INF/lib/(guice|mapdb|kvorum-api|kvorum-client-\\d).*"));
+            }
+            assertThat(run(jar))
+                    .contains("report: done", "refused: io.kvorum.spi.ComponentException", "heartbeat-interval")
+                    .containsPattern("INFO .*Startup +: using plug-in .*mapdb");
+        }
+    }
+
+    /** The second run finds the data directory of the first. */
+    private String run(Path jar) throws IOException, InterruptedException {
+        Path log = directory.resolve("application.log");
+        Process application = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-jar",
+                        jar.toString(),
+                        "--server.address=127.0.0.1",
+                        "--server.port=0")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertThat(application.waitFor(3, TimeUnit.MINUTES))
+                    .as(() -> "the application exits; see " + log)
+                    .isTrue();
+        } finally {
+            application.destroyForcibly();
+        }
+        String printed = Files.readString(log);
+        assertThat(application.exitValue()).as(printed).isZero();
+        return printed;
     }
 }

@@ -36,6 +36,7 @@ record Surface(String title, List<ClassesOfModule> modules, Predicate<Class<?>> 
             of("tck", ContractRun.class, type -> true),
             of("testing", TestCluster.class, type -> true),
             of("junit", KvorumTest.class, type -> true),
+            of("isolated", io.kvorum.isolated.Kvorum.class, type -> true),
             of("spring-integration", KvorumLockRegistry.class, type -> true),
             // The other packages of these are public for each other.
             of("client", EtcdClient.class, type -> !type.getPackageName().matches(".*\\.(http2|background)")),

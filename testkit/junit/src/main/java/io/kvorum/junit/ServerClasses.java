@@ -1,10 +1,7 @@
 package io.kvorum.junit;
 
-import java.io.IOException;
-import java.net.URISyntaxException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.CodeSource;
+import io.kvorum.isolation.NestedLoader;
+import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +45,8 @@ final class ServerClasses {
         if (LOG.getLevel() == null) { // What a test wants to know of its server, unless it says something else.
             LOG.setLevel(Level.WARNING);
         }
-        CodeSource source = ServerClasses.class.getProtectionDomain().getCodeSource();
         try {
-            Path jar = Path.of(source.getLocation().toURI());
-            if (Files.isDirectory(jar)) {
-                throw new IllegalStateException(
-                        jar + " does not contain the server, because it is not the packaged jar; add kvorum-testing");
-            }
-            return Class.forName(TEST_CLUSTER, false, new NestedLoader(jar));
-        } catch (IOException | URISyntaxException failure) {
-            throw new IllegalStateException("cannot read the server from " + source, failure);
+            return Class.forName(TEST_CLUSTER, false, NestedLoader.beside(ServerClasses.class, List.of()));
         } catch (ClassNotFoundException impossible) {
             throw new IllegalStateException(impossible);
         }

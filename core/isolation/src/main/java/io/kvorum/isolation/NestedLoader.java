@@ -1,15 +1,15 @@
-package io.kvorum.junit;
+package io.kvorum.isolation;
 
-import io.kvorum.junit.PackedFiles.Packed;
+import io.kvorum.isolation.PackedFiles.Packed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
-import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.security.cert.Certificate;
@@ -24,25 +24,57 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads classes from folders within a jar, one for each library, and sees nothing else but the JDK: neither the libraries of the program
- * nor their versions play a part. Nothing is unpacked.
+ * Loads classes from folders within a jar, one for each library. It sees only the JDK and the packages that it is told to share, so
+ * the application's libraries cannot conflict with the server's. Nothing is unpacked.
  */
-final class NestedLoader extends ClassLoader {
-    /** Where the folders are. */
+public final class NestedLoader extends ClassLoader {
     private static final String ROOT = "META-INF/kvorum/server/";
 
     static {
         registerAsParallelCapable();
     }
 
-    private final Path jar;
+    private final URL jar;
     private final PackedFiles files;
+    private final ClassLoader application;
+    private final List<String> shared;
     private final Map<String, ProtectionDomain> domains = new ConcurrentHashMap<>(); // by library
 
-    NestedLoader(Path jar) throws IOException {
+    NestedLoader(JarURLConnection jar, ClassLoader application, List<String> shared) throws IOException {
         super("kvorum-server", ClassLoader.getPlatformClassLoader());
-        this.jar = jar;
+        this.jar = jar.getJarFileURL();
         this.files = new PackedFiles(jar, ROOT);
+        this.application = application;
+        this.shared = List.copyOf(shared);
+    }
+
+    /**
+     * Opens the libraries in the jar that contains {@code anchor}. That jar may itself be inside another one.
+     *
+     * @param shared prefixes of the class names that are loaded by {@code anchor}'s class loader instead
+     * @throws IllegalStateException if the class is not in a readable jar
+     */
+    public static NestedLoader beside(Class<?> anchor, List<String> shared) {
+        URL file = anchor.getResource("/" + anchor.getName().replace('.', '/') + ".class");
+        try {
+            if (file != null && file.openConnection() instanceof JarURLConnection jar) {
+                return new NestedLoader(jar, anchor.getClassLoader(), shared);
+            }
+        } catch (IOException failure) {
+            throw new IllegalStateException("cannot read the server from the jar of " + file, failure);
+        }
+        throw new IllegalStateException("cannot find the server, because " + file
+                + " is not in the packaged jar; depend on that jar, and do not unpack it");
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        for (String prefix : shared) {
+            if (name.startsWith(prefix)) {
+                return application.loadClass(name);
+            }
+        }
+        return super.loadClass(name, resolve);
     }
 
     @Override
@@ -93,9 +125,9 @@ final class NestedLoader extends ClassLoader {
 
     private byte[] read(Packed file) {
         try {
-            return files.read(file);
+            return file.content().read();
         } catch (IOException failure) {
-            throw new UncheckedIOException("cannot read " + file + " in " + jar, failure);
+            throw new UncheckedIOException("cannot read " + file.path() + " in " + jar, failure);
         }
     }
 
@@ -115,7 +147,7 @@ final class NestedLoader extends ClassLoader {
 
     private URL url(String library, String path, byte[] content) {
         try {
-            return new URL("jar", "", -1, jar.toUri() + "!/" + ROOT + library + "/" + path, new Content(content));
+            return new URL("jar", "", -1, jar + "!/" + ROOT + library + "/" + path, new Content(content));
         } catch (MalformedURLException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -21,12 +21,8 @@ final class ElectionTimer {
         elapsed = Math.max(elapsed, member.settings().electionTicks() - 1);
     }
 
-    /** One tick; true when the timeout has passed. The time that this member spends syncing its vote does not count. */
+    /** One tick; true when the timeout has passed. */
     boolean tick() {
-        if (member.voteSyncs().isRunning()) {
-            reset();
-            return false;
-        }
         elapsed++;
         return elapsed >= timeout;
     }

@@ -49,7 +49,6 @@ final class MemberState {
 
     private boolean logLacksSpace;
     private final LeaderWait leaderWait = new LeaderWait();
-    private final VoteSyncs voteSyncs = new VoteSyncs(this);
     private final Newcomers newcomers = new Newcomers(this);
     private final RollbackDetector rollbackDetector;
     private Membership introduced = Membership.EMPTY;
@@ -213,7 +212,6 @@ final class MemberState {
 
     void tick() {
         leaderWait.tick();
-        voteSyncs.tick();
         rollbackDetector.tick();
         if (heldTicks > 0 && --heldTicks == 0) {
             releaseHeld();
@@ -255,17 +253,9 @@ final class MemberState {
         return learner;
     }
 
-    /**
-     * A number of ticks in [electionTicks, 2 × electionTicks), so that members rarely campaign together. With slow disks, a voter needs up to
-     * two syncs to respond, and campaigns collide unless they start a whole sync apart, so both the minimum and the spread grow.
-     */
+    /** A number of ticks in [electionTicks, 2 × electionTicks), so that members rarely campaign together. */
     int drawElectionTimeout() {
-        int sync = voteSyncs.ticks();
-        return settings.electionTicks() + 2 * sync + random.nextInt(settings.electionTicks() + 6 * sync);
-    }
-
-    VoteSyncs voteSyncs() {
-        return voteSyncs;
+        return settings.electionTicks() + random.nextInt(settings.electionTicks());
     }
 
     /**

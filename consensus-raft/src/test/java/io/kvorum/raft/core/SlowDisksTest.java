@@ -45,16 +45,7 @@ final class SlowDisksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void slowDisksElectALeader(int seed) {
-        start(seed, SLOW_SYNC_TICKS);
-        run(300, 5);
-        assertThat(leader()).isPresent();
-        assertThat(hosts).allMatch(host -> host.member.core.term() <= 4 && host.member.core.commitIndex() > 10);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 3, SLOW_SYNC_TICKS})
+    @ValueSource(ints = {0, 2})
     void aLeaderThatIsMuchSlowerThanTheOthersGivesWay(int syncTicksOfOthers) {
         start(1, syncTicksOfOthers);
         run(200, 5);

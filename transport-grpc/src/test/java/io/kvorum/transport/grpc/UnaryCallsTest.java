@@ -184,6 +184,8 @@ class UnaryCallsTest {
         assertThat(context.gateway()).isFalse();
         call("authorization", "bearer lower");
         assertThat(context().token()).contains("lower");
+        call("authorization", "Bearer  spaced");
+        assertThat(context().token()).contains("spaced");
         call("token", "first", "token", "second");
         assertThat(context().token()).contains("first");
         kv.put(PUT);

@@ -197,6 +197,8 @@ class GatewayTest {
         assertThat(context.requireLeader()).isFalse();
         node.post("/v3/kv/put", "{}", "Authorization", "bearer lower");
         assertThat(node.services.contexts().poll().token()).contains("lower");
+        node.post("/v3/kv/put", "{}", "Authorization", "Bearer  spaced");
+        assertThat(node.services.contexts().poll().token()).contains("spaced");
         node.post("/v3/kv/put", "{}", "Authorization", "abc");
         assertThat(node.services.contexts().poll().token()).contains("abc");
     }

@@ -36,7 +36,7 @@ public abstract class CallHeaders {
                 ? Optional.empty()
                 : Optional.of(
                         token.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                                ? token.substring(BEARER.length())
+                                ? token.substring(BEARER.length()).stripLeading()
                                 : token);
     }
 

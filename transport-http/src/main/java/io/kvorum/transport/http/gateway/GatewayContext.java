@@ -76,7 +76,7 @@ public record GatewayContext(
         }
         return Optional.ofNullable(token)
                 .map(text -> text.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                        ? text.substring(BEARER.length())
+                        ? text.substring(BEARER.length()).stripLeading()
                         : text);
     }
 

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -68,6 +69,11 @@ final class EmbeddingProgramIT {
         Files.writeString(program, Files.readString(program).replace("io.kvorum.server.", "io.kvorum.isolated."));
         assertThat(buildAndRun(0)).contains("\"revision\":\"2\"").doesNotContain("DEBUG", "SLF4J");
         assertThat(librariesOfTheProgram()).isEmpty();
+
+        // There, the JDK's own class loaders can see the shaded client.
+        String classes = project.resolve("target/classes").toString();
+        assertThat(run(0, "-p", Files.readString(classPath()), "--add-modules=ALL-MODULE-PATH", "-cp", classes))
+                .contains("\"revision\":\"2\"");
     }
 
     /** Without those of Kvorum, and by the names of their jars. */
@@ -105,12 +111,18 @@ final class EmbeddingProgramIT {
                 "compile",
                 "org.apache.maven.plugins:maven-dependency-plugin:build-classpath",
                 "-Dmdep.outputFile=" + classPath());
+        return run(
+                exitStatus,
+                "-cp",
+                project.resolve("target/classes") + File.pathSeparator + Files.readString(classPath()));
+    }
+
+    private String run(int exitStatus, String... options) throws IOException, InterruptedException {
         Path log = directory.resolve("program.log");
-        Process program = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        project.resolve("target/classes") + File.pathSeparator + Files.readString(classPath()),
-                        "demo.Program")
+        List<String> command = new ArrayList<>(List.of(options));
+        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("demo.Program");
+        Process program = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

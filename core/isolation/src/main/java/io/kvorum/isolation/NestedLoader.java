@@ -55,7 +55,7 @@ public final class NestedLoader extends ClassLoader {
      * @throws IllegalStateException if the class is not in a readable jar
      */
     public static NestedLoader beside(Class<?> anchor, List<String> shared) {
-        URL file = anchor.getResource("/" + anchor.getName().replace('.', '/') + ".class");
+        URL file = anchor.getResource("/" + fileOf(anchor.getName()));
         try {
             if (file != null && file.openConnection() instanceof JarURLConnection jar) {
                 return new NestedLoader(jar, anchor.getClassLoader(), shared);
@@ -74,12 +74,32 @@ public final class NestedLoader extends ClassLoader {
                 return application.loadClass(name);
             }
         }
-        return super.loadClass(name, resolve);
+        if (files.find(fileOf(name)).isEmpty()) {
+            return jdkClass(name);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
+    /** The platform class loader also finds the classes on the application's module path, so its result is checked. */
+    private Class<?> jdkClass(String name) throws ClassNotFoundException {
+        Class<?> type = super.loadClass(name, false);
+        String module = type.getModule().getName();
+        if (module != null && !module.startsWith("java.") && !module.startsWith("jdk.")) {
+            throw new ClassNotFoundException(name);
+        }
+        return type;
+    }
+
+    private static String fileOf(String className) {
+        return className.replace('.', '/') + ".class";
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        List<Packed> found = files.find(name.replace('.', '/') + ".class");
+        List<Packed> found = files.find(fileOf(name));
         if (found.isEmpty()) {
             throw new ClassNotFoundException(name);
         }

@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -63,7 +64,7 @@ record RouteNames(Kvorum server) implements Names {
         NodeHealth health = server.services().find(NodeHealth.class).orElseThrow();
         OneKeyRead read =
                 new OneKeyRead(health, server.services().find(Kv.class).orElseThrow());
-        return new HealthChecks(health, read, () -> true, new RecordedMetrics())
+        return new HealthChecks(health, read, () -> true, Optional::empty, new RecordedMetrics())
                 .pages()
                 .keySet();
     }

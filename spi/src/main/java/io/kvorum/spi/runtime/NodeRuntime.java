@@ -2,6 +2,7 @@ package io.kvorum.spi.runtime;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -71,4 +72,12 @@ public interface NodeRuntime {
      * @param cause what happened; may be null
      */
     void halt(String reason, Throwable cause);
+
+    /**
+     * The name of a lane that calls depend on, and that has been running one batch of tasks for so long that it will probably never
+     * return; empty if there is none. For liveness checks. Any thread.
+     */
+    default Optional<String> stuckLane() {
+        return Optional.empty();
+    }
 }

@@ -133,7 +133,8 @@ final class HttpClientTransport implements ClientTransport {
                 .ifPresent(health -> services.find(Kv.class).ifPresent(kv -> {
                     OneKeyRead read = new OneKeyRead(health, kv);
                     router.page("/health", new HealthPage(health, read, runtime.metrics()));
-                    router.pages(new HealthChecks(health, read, () -> serves, runtime.metrics()).pages());
+                    router.pages(new HealthChecks(health, read, () -> serves, runtime::stuckLane, runtime.metrics())
+                            .pages());
                 }));
         return router;
     }

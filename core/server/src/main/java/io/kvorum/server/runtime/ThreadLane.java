@@ -22,6 +22,9 @@ final class ThreadLane implements Lane {
     /** Written by whoever runs the lane. */
     private volatile long busyNanoseconds;
 
+    /** When the running batch began; 0 if there is none. */
+    private volatile long runningSince;
+
     ThreadLane(String name, int capacity, LaneGroup group) {
         this.name = name;
         this.group = group;
@@ -71,6 +74,12 @@ final class ThreadLane implements Lane {
         return busyNanoseconds;
     }
 
+    /** For how long the current batch has been running; 0 if there is none. */
+    long runningNanoseconds() {
+        long since = runningSince;
+        return since == 0 ? 0 : System.nanoTime() - since;
+    }
+
     /** Runs what waits, at most a batch; whether there was anything. Of the group only. */
     boolean runBatch() {
         if (isIdle()) {
@@ -78,9 +87,11 @@ final class ThreadLane implements Lane {
         }
         long begin = System.nanoTime();
         // A task counts as waiting a moment before it can be taken: to find none is no work.
+        runningSince = begin | 1;
         if (runTasks()) {
             busyNanoseconds += System.nanoTime() - begin;
         }
+        runningSince = 0;
         return true;
     }
 

@@ -32,6 +32,9 @@ import java.util.random.RandomGenerator;
 public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
     private static final long THREAD_END_MILLISECONDS = 5_000;
 
+    /** Far above a full garbage collection or a slow sync, because a failed liveness check restarts the member. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(2);
+
     private final Path directory;
     private final int cores;
     private final LanePlacement placement;
@@ -42,6 +45,9 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
     private final Map<String, ThreadLane> lanes = new ConcurrentHashMap<>();
     private final Map<String, LaneThread> threads = new ConcurrentHashMap<>();
     private final List<ThreadLane> passedByCalls = new CopyOnWriteArrayList<>();
+
+    /** The lanes whose tasks are always short. */
+    private final List<ThreadLane> vital = new CopyOnWriteArrayList<>();
 
     // Guarded by threads
     private final List<LaneThread> hosts = new ArrayList<>();
@@ -117,6 +123,9 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
         if (kind == LaneKind.CALLS) {
             passedByCalls.add(lane);
         }
+        if (kind == LaneKind.CALLS || kind == LaneKind.UPKEEP || kind == LaneKind.LOG || name.equals("watch")) {
+            vital.add(lane);
+        }
         metrics.gauge("kvorum_lane_depth", "Number of tasks queued in a lane.", lane::depth, "lane", name);
         metrics.counterFrom(
                 "kvorum_lane_busy_seconds_total",
@@ -131,6 +140,18 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
                 "lane",
                 name);
         return lane;
+    }
+
+    @Override
+    public Optional<String> stuckLane() {
+        return laneRunningFor(STUCK_AFTER);
+    }
+
+    Optional<String> laneRunningFor(Duration time) {
+        return vital.stream()
+                .filter(lane -> lane.runningNanoseconds() > time.toNanos())
+                .map(ThreadLane::name)
+                .findFirst();
     }
 
     /** How long the lanes have run tasks that calls of clients wait for. */

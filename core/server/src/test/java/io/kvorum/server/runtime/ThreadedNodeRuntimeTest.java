@@ -188,6 +188,7 @@ final class ThreadedNodeRuntimeTest {
 
     /** However the threads take turns, nothing is left behind and no two tasks of a lane overlap. */
     @Test
+    @Timeout(900)
     void nothingIsForgottenBetweenTheThreads() throws Exception {
         Lane apply = runtime.lane("apply", 10);
         Lane wal = runtime.lane("wal", 10);
@@ -205,8 +206,29 @@ final class ThreadedNodeRuntimeTest {
             }
         });
         signals[0].raise();
-        done.await();
+        // A lost wake-up stops the turns for good. Their speed says nothing: on a busy machine, each hand-over waits
+        // for a core.
+        for (long seen = 0; !done.await(5, TimeUnit.SECONDS); seen = runtime.busyNanoseconds()) {
+            assertThat(runtime.busyNanoseconds()).as("time spent in turns").isGreaterThan(seen);
+        }
         assertThat(turns[0]).isEqualTo(300_000);
+    }
+
+    @Test
+    void onlyALaneThatCallsDependOnCountsAsStuck() throws Exception {
+        CountDownLatch release = new CountDownLatch(1);
+        for (String name : List.of("snapshot", "apply")) {
+            assertThat(runtime.laneRunningFor(Duration.ZERO)).isEmpty();
+            CountDownLatch running = new CountDownLatch(1);
+            runtime.lane(name, 1).offer(() -> {
+                running.countDown();
+                awaitQuietly(release);
+            });
+            running.await();
+        }
+        assertThat(runtime.laneRunningFor(Duration.ZERO)).contains("apply");
+        assertThat(runtime.stuckLane()).isEmpty();
+        release.countDown();
     }
 
     @Test

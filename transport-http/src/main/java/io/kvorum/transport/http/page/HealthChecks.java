@@ -7,7 +7,9 @@ import io.kvorum.transport.http.exchange.HttpHandler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The checks that tell whether a member lives and whether it is to get requests (H95). */
@@ -15,13 +17,20 @@ public final class HealthChecks {
     private final NodeHealth health;
     private final OneKeyRead read;
     private final BooleanSupplier serves;
+    private final Supplier<Optional<String>> stuckLane;
     private final Metrics metrics;
 
     /** @param serves whether clients are answered, who wait while a member returns; asked for on event loops */
-    public HealthChecks(NodeHealth health, OneKeyRead read, BooleanSupplier serves, Metrics metrics) {
+    public HealthChecks(
+            NodeHealth health,
+            OneKeyRead read,
+            BooleanSupplier serves,
+            Supplier<Optional<String>> stuckLane,
+            Metrics metrics) {
         this.health = health;
         this.read = read;
         this.serves = serves;
+        this.stuckLane = stuckLane;
         this.metrics = metrics;
     }
 
@@ -44,7 +53,13 @@ public final class HealthChecks {
         return switch (name) {
             case "data_corruption" ->
                 (exchange, outcome) -> outcome.accept(isCorrupt() ? "alarm activated: CORRUPT" : null);
-            case "serializable_read" -> (exchange, outcome) -> read.ask(exchange, true, outcome);
+            case "serializable_read" ->
+                (exchange, outcome) -> stuckLane
+                        .get()
+                        .ifPresentOrElse(
+                                lane -> outcome.accept(
+                                        "lane " + lane + " is stuck; take a thread dump, then restart the member"),
+                                () -> read.ask(exchange, true, outcome));
             case "linearizable_read" ->
                 (exchange, outcome) -> {
                     if (serves.getAsBoolean()) {

@@ -158,12 +158,12 @@ final class OracleIT {
     }
 
     @Test
-    void r31_keysOnlyComesWithoutLeaseHereUnlessValuesAreSorted() {
+    void r31_keysOnlyAlwaysComesWithTheLeaseHere() {
         grant(310, 600);
         put(Requests.put("keysonly", "v").setLease(310));
         RangeRequest.Builder request = Requests.range("keysonly", "").setKeysOnly(true);
         both.ask("keys only", client -> client.kv().range(request.build()), OracleIT::leasesAside);
-        assertThat(here.kv().range(request.build()).getKvs(0).getLease()).isZero();
+        assertThat(here.kv().range(request.build()).getKvs(0).getLease()).isEqualTo(310);
         range(request.setSortTarget(SortTarget.VALUE).setSortOrder(SortOrder.ASCEND));
     }
 

@@ -76,6 +76,7 @@ public final class ReplicatedState {
         this.storage = storage;
         keys = new MvccStore(storage, context.metrics(), context.rowCacheBytes());
         leaseTable = context.leases();
+        keys.useLeaseFilter(leaseTable.leaseFilter(keys::currentRevision));
         transactions = new TxnExecutor(keys, context.leases());
         users.measure(context.metrics());
         keysV2 = new KeysV2Part(context.metrics());

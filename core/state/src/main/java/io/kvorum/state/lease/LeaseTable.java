@@ -9,16 +9,17 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.access.SortedKeys;
 import io.kvorum.state.mvcc.key.ClientKey;
+import io.kvorum.state.mvcc.row.LeaseFilter;
 import io.kvorum.state.part.Replacement;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The leases that the cluster granted, and the keys that hang on them. The apply lane changes it; renewals and queries
@@ -42,8 +43,11 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
 
     private final ConcurrentHashMap<Long, L> records = new ConcurrentHashMap<>();
 
-    /** Apply lane only, as the rest: the one lease of a key (R135). */
-    private final Map<ClientKey, L> leaseOfKey = new HashMap<>();
+    /** The one lease of a key (R135). */
+    private final Map<ClientKey, L> leaseOfKey = new ConcurrentHashMap<>();
+
+    private final Detachments detachments = new Detachments();
+    private LongSupplier currentRevision = () -> 0;
 
     /** Ids whose row differs from the table. */
     private final LinkedHashSet<Long> unwritten = new LinkedHashSet<>();
@@ -128,11 +132,28 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
             }
             attachTo(key, record);
         } else if (!leaseOfKey.isEmpty()) {
-            L before = leaseOfKey.remove(new ClientKey(key));
+            L before = leaseOfKey.get(new ClientKey(key));
             if (before != null) {
+                detach(key);
                 before.removeKey(key);
             }
         }
+    }
+
+    /** The bound is written first, because {@link #leaseFilter} reads it last. It lies beyond the write in progress. */
+    private void detach(ByteString key) {
+        detachments.note(key, currentRevision.getAsLong() + 2);
+        leaseOfKey.remove(new ClientKey(key));
+    }
+
+    /**
+     * Tells readers which keys have no lease. Once, before the first entry.
+     *
+     * @param revision of the last executed write
+     */
+    public LeaseFilter leaseFilter(LongSupplier revision) {
+        currentRevision = revision;
+        return (key, readAt) -> leaseOfKey.containsKey(new ClientKey(key)) || detachments.mayBeAfter(key, readAt);
     }
 
     private void attachTo(ByteString key, L record) {
@@ -176,9 +197,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
             throw new KvorumException(ErrorCode.LEASE_NOT_FOUND);
         }
         List<ByteString> keys = record.keys();
-        for (ByteString key : keys) {
-            leaseOfKey.remove(new ClientKey(key));
-        }
+        keys.forEach(this::detach);
         record.revoke();
         ended++;
         unwritten.add(id);

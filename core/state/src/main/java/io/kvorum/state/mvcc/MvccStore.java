@@ -18,6 +18,7 @@ import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.FetchedRows;
+import io.kvorum.state.mvcc.row.LeaseFilter;
 import io.kvorum.state.mvcc.row.PendingRows;
 import io.kvorum.state.mvcc.row.RowCache;
 import io.kvorum.state.mvcc.row.RowMeter;
@@ -519,5 +520,10 @@ public final class MvccStore implements History {
             throw new IllegalStateException("a row that the index refers to is missing from the storage");
         }
         return rows;
+    }
+
+    /** Before the first read. */
+    public void useLeaseFilter(LeaseFilter filter) {
+        rowReader.setLeaseFilter(filter);
     }
 }

@@ -38,7 +38,9 @@ public interface PairSource {
     List<ByteString> rows(Selection selection);
 
     /**
-     * The pairs in wire form without value and lease (R31), from the index where it knows enough. May block for the disk.
+     * The pairs in wire form without value (R31), from the index where it knows enough. May block for the disk.
+     *
+     * @param withLease false if the lease may be left out, which saves reading the rows of keys that have one
      */
-    List<ByteString> rowsWithoutValue(Selection selection);
+    List<ByteString> rowsWithoutValue(Selection selection, boolean withLease);
 }

@@ -70,8 +70,10 @@ final class PublishedView implements ReadView {
     }
 
     @Override
-    public List<ByteString> rowsWithoutValue(Selection selection) {
+    public List<ByteString> rowsWithoutValue(Selection selection, boolean withLease) {
         return MvccStore.present(store.readable(
-                selection.revision(), since, () -> store.rowReader().rowsWithoutValue(selection, null, meter)));
+                selection.revision(),
+                since,
+                () -> store.rowReader().rowsWithoutValue(selection, withLease, null, meter)));
     }
 }

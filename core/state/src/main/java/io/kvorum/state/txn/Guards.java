@@ -49,7 +49,7 @@ final class Guards {
 
     private static List<ByteString> rows(ReadView view, Compare guard, KeyInterval interval) {
         Selection selection = view.first(interval, 0, PAIRS_TOGETHER);
-        return isIndexed(guard) ? view.rowsWithoutValue(selection) : view.rows(selection);
+        return isIndexed(guard) ? view.rowsWithoutValue(selection, false) : view.rows(selection);
     }
 
     /** Whether the guard has to look at rows, or at more than one key. */

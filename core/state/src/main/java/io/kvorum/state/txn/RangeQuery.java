@@ -125,7 +125,7 @@ public final class RangeQuery {
         if (selection == null) {
             return null;
         }
-        return withValue ? view.rows(selection) : view.rowsWithoutValue(selection);
+        return withValue ? view.rows(selection) : view.rowsWithoutValue(selection, true);
     }
 
     private static boolean hasFilters(RangeRequest request) {

@@ -61,6 +61,7 @@ class ListCostTest {
 
     @Test
     void r31_aKeysOnlyListReadsOnlyTheValuesOfKeysThatHaveChanged() {
+        fixture.store().useLeaseFilter((key, readAt) -> false);
         long revision = fill(fixture, 1_000, "v");
         for (int i = 0; i < 1_000; i += 10) {
             fixture.put(key(i), "w");
@@ -68,7 +69,7 @@ class ListCostTest {
         long before = fixture.storage().rowsRead();
 
         ReadView view = fixture.store().view();
-        List<ByteString> rows = view.rowsWithoutValue(view.select(from(0), revision, false, Long.MAX_VALUE));
+        List<ByteString> rows = view.rowsWithoutValue(view.select(from(0), revision, false, Long.MAX_VALUE), true);
 
         assertThat(fixture.storage().rowsRead() - before).isEqualTo(100);
         assertThat(rows).hasSize(1_000);

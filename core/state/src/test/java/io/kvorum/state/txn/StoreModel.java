@@ -196,9 +196,6 @@ final class StoreModel {
             KeyValue.Builder shown = pair.toBuilder();
             if (request.getKeysOnly()) {
                 shown.clearValue();
-                if (request.getSortTarget() != RangeRequest.SortTarget.VALUE) {
-                    shown.clearLease();
-                }
             }
             answer.addKvs(shown);
         }

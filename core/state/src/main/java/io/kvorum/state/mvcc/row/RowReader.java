@@ -38,6 +38,7 @@ public final class RowReader {
     private final StorageBackend backend;
     private final RowCache written;
     private final FetchedRows fetched;
+    private LeaseFilter leases = (key, revision) -> true;
 
     /**
      * Makes a reader.
@@ -225,15 +226,24 @@ public final class RowReader {
         return RevisionBytes.of(selection.modRevision(index), selection.subRevision(index));
     }
 
-    /** The pairs without value and lease, or null if one is gone. Fetches only the rows of keys that have changed since. */
-    public List<ByteString> rowsWithoutValue(Selection selection, PendingRows pending, RowMeter meter) {
+    /** Before the first read. Without a filter, any key may have a lease. */
+    public void setLeaseFilter(LeaseFilter filter) {
+        leases = filter;
+    }
+
+    /**
+     * The pairs without value, or null if one is gone. Fetches only the rows of keys that have changed since, and, if {@code withLease}, of
+     * those that have a lease.
+     */
+    public List<ByteString> rowsWithoutValue(
+            Selection selection, boolean withLease, PendingRows pending, RowMeter meter) {
         meter.expect(selection.size());
         ByteString[] rows = new ByteString[selection.size()];
         int[] missing = new int[Math.min(rows.length, STRIPPED_ROWS_MAX)];
         int missingCount = 0;
         FoundRevision newest = new FoundRevision();
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = knownWithoutValue(selection, i, pending, newest);
+            rows[i] = knownWithoutValue(selection, i, withLease, pending, newest);
             if (rows[i] == null) {
                 missing[missingCount++] = i;
             } else {
@@ -262,12 +272,12 @@ public final class RowReader {
         return true;
     }
 
-    /** The pairs without value and lease, or null if one of them is neither in the index nor in the cache. */
-    public List<ByteString> cachedWithoutValue(Selection selection, PendingRows pending) {
+    /** The pairs without value, or null if one of them is neither in the index nor in the cache. */
+    public List<ByteString> cachedWithoutValue(Selection selection, boolean withLease, PendingRows pending) {
         ByteString[] rows = new ByteString[selection.size()];
         FoundRevision newest = new FoundRevision();
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = knownWithoutValue(selection, i, pending, newest);
+            rows[i] = knownWithoutValue(selection, i, withLease, pending, newest);
             if (rows[i] == null) {
                 return null;
             }
@@ -276,24 +286,30 @@ public final class RowReader {
     }
 
     /** A pair from the index, which knows the newest pair of each key, or else from the cache; null if it is in neither. */
-    private ByteString knownWithoutValue(Selection selection, int index, PendingRows pending, FoundRevision newest) {
+    private ByteString knownWithoutValue(
+            Selection selection, int index, boolean withLease, PendingRows pending, FoundRevision newest) {
         IndexLeaf leaf = selection.leaf(index);
         int slot = selection.slot(index);
         if (leaf != null
                 && leaf.find(slot, Long.MAX_VALUE, newest)
                 && compare(selection, index, newest.main, newest.sub) == 0) {
-            return withoutValue(leaf.keyBytes(slot), newest.createRevision, newest.main, newest.version);
+            ByteString key = leaf.keyBytes(slot);
+            if (!withLease || !leases.mayHaveLease(key, selection.revision())) {
+                return withoutValue(key, newest.createRevision, newest.main, newest.version, 0);
+            }
         }
         ByteString row = remembered(selection.modRevision(index), selection.subRevision(index), pending);
         return row == null ? null : stripped(row);
     }
 
-    private static ByteString withoutValue(ByteString key, long createRevision, long modRevision, long version) {
+    private static ByteString withoutValue(
+            ByteString key, long createRevision, long modRevision, long version, long lease) {
         return UnsafeByteOperations.unsafeWrap(
-                Rows.encode(key, createRevision, modRevision, version, ByteString.EMPTY, 0));
+                Rows.encode(key, createRevision, modRevision, version, ByteString.EMPTY, lease));
     }
 
     private static ByteString stripped(ByteString row) {
-        return withoutValue(Rows.key(row), Rows.createRevision(row), Rows.modRevision(row), Rows.version(row));
+        return withoutValue(
+                Rows.key(row), Rows.createRevision(row), Rows.modRevision(row), Rows.version(row), Rows.lease(row));
     }
 }

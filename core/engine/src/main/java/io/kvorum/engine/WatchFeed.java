@@ -19,7 +19,7 @@ final class WatchFeed implements Component {
                 core::header,
                 () -> core.state.cluster().view().isLearner(core.self),
                 core.leader::isKnown,
-                WatchService.guard(core.callers),
+                new UserWatchGuard(core.callers, core.state.users()),
                 WatchLimits.of(
                                 core.config.limits().requestBytesMax(),
                                 core.config.timing().watchProgressInterval())
@@ -30,10 +30,11 @@ final class WatchFeed implements Component {
         return hub;
     }
 
-    /** Tells once per election timeout whether a leader is known (R188). */
+    /** Tells once per election timeout whether a leader is known (R188), and has expired identities looked for. */
     void watchLeader() {
         core.runtime.schedule(core.applyLane, core.config.timing().electionTimeout(), () -> {
             hub.leaderState(core.leader.isKnown());
+            hub.checkAccess();
             watchLeader();
         });
     }
@@ -43,6 +44,7 @@ final class WatchFeed implements Component {
         if (!changes.isEmpty()) {
             hub.publish(changes);
         }
+        hub.checkAccess();
         hub.corruption(core.state.cluster().view().isCorrupt(core.self));
     }
 

@@ -269,9 +269,10 @@ public final class SimulatedWatcher {
         public void fail(KvorumException failure) {
             if (failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)
                     || failure.is(ErrorCode.CORRUPT)
+                    || failure.text().startsWith("authentication was enabled")
                     || !created && withToken) {
                 // A new member may be none that serves watchers yet, or cannot find out whose token this is: another
-                // one can.
+                // one can. A stream that began without authentication is opened again.
                 if (stream == this) {
                     stream = null;
                 }

@@ -111,6 +111,16 @@ public final class Callers {
         return user == null ? null : callerOf(user, view);
     }
 
+    /** When the identity of a call from an outside user expires, in wall-clock milliseconds; 0 if it has already been dropped. */
+    public long outsideExpiry(RequestContext context) {
+        Credential credential = outside == null ? null : outsideCredential(context);
+        if (credential == null) {
+            return context.token().map(RememberedToken::expiry).orElse(0L);
+        }
+        OutsideUser user = outside.cached(credential);
+        return user == null ? 0 : user.expiresMilliseconds();
+    }
+
     /** Whether callers must say who they are; otherwise each is {@link Caller#ANONYMOUS}, whatever it says (R213). */
     public boolean areAsked() {
         return store.published().isEnabled();

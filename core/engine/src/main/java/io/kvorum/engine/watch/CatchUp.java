@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -55,6 +56,8 @@ final class CatchUp {
     private final Supplier<Header> header;
     private final WatchLimits limits;
     private final WatchMemory memory;
+    private final Runnable beforeSending;
+    private final BiConsumer<Watcher, String> cancel;
 
     /** Sessions whose watchers are parked as all streams together have too much under way. */
     private final Set<WatchSession> starved = new LinkedHashSet<>();
@@ -73,7 +76,9 @@ final class CatchUp {
             LiveFanOut live,
             Supplier<Header> header,
             WatchLimits limits,
-            WatchMemory memory) {
+            WatchMemory memory,
+            Runnable beforeSending,
+            BiConsumer<Watcher, String> cancel) {
         this.runtime = runtime;
         this.watchLane = watchLane;
         this.readLane = runtime.lane("watch-catchup", LANE_CAPACITY);
@@ -83,6 +88,8 @@ final class CatchUp {
         this.header = header;
         this.limits = limits;
         this.memory = memory;
+        this.beforeSending = beforeSending;
+        this.cancel = cancel;
     }
 
     /** Number of lagging watchers. */
@@ -186,6 +193,7 @@ final class CatchUp {
     }
 
     private void finish(CatchUpRead walk) {
+        beforeSending.run();
         Header base = header.get();
         // A group that the walk has not reached is queued first, or it would wait for all watchers behind it to catch
         // up.
@@ -211,7 +219,8 @@ final class CatchUp {
                             .outbox()
                             .submit(WatchAnswer.compacted(base.withRevision(0), watcher.id, group.compactRevision()));
                 } else if (block == null) {
-                    cancel(watcher, groupHeader, failure);
+                    // One revision is too long for any message: the watcher cannot go on without skipping it.
+                    cancel.accept(watcher, failure);
                 } else if (!block.isEmpty() && !watcher.session.sendEvents(watcher, groupHeader, block)) {
                     parkOrStarve(watcher);
                 } else {
@@ -230,15 +239,6 @@ final class CatchUp {
         } else {
             ready.add(watcher);
         }
-    }
-
-    /** One revision is too long for any message: the watcher cannot go on without skipping it. */
-    private void cancel(Watcher watcher, Header at, String reason) {
-        remove(watcher);
-        watcher.session.remove(watcher);
-        watcher.session
-                .outbox()
-                .submit(new WatchAnswer(at, watcher.id, false, true, 0, reason, false, EncodedEvents.NONE));
     }
 
     private void parkOrStarve(Watcher watcher) {

@@ -66,6 +66,7 @@ public final class WatchHub implements Watch {
     private final CatchUp catchUp;
     private final ProgressNotices notices;
     private final WatcherControl control;
+    private final WatchAccess access;
     private final PublishedQueue published;
     private final WatchMeters meters;
     private final SendTimes times;
@@ -112,11 +113,13 @@ public final class WatchHub implements Watch {
         this.news = lane.signal(this::turn);
         this.live = new LiveFanOut(history);
         this.memory = new WatchMemory(limits.memoryBytesMax(), news::raise);
-        this.catchUp = new CatchUp(runtime, lane, news, history, live, header, limits, memory);
+        this.catchUp = new CatchUp(
+                runtime, lane, news, history, live, header, limits, memory, this::reviewAccess, this::cancel);
         this.times = new SendTimes(runtime);
         this.notices = new ProgressNotices(
                 runtime, lane, history, live, header, limits.progressInterval(), times, this::sendOff);
         this.control = new WatcherControl(history, live, catchUp, notices, header, guard, limits);
+        this.access = new WatchAccess(guard, runtime.clock(), sessions, control, this::end);
         this.published = new PublishedQueue(limits.publishedBytesMax());
         Metrics metrics = runtime.metrics();
         this.meters = new WatchMeters(metrics, openStreams::get, control::watchers, published::changes);
@@ -169,6 +172,13 @@ public final class WatchHub implements Watch {
         }
     }
 
+    /** To be called after entries were applied, and periodically: stops watchers that have lost their permission. Any thread. */
+    public void checkAccess() {
+        if (control.interested() && access.isDue()) {
+            news.raise();
+        }
+    }
+
     /** Tells whether this member has other rows than the others (R320): while it has, all streams end. Any thread. */
     public void corruption(boolean found) {
         if (found != corrupt) {
@@ -198,6 +208,7 @@ public final class WatchHub implements Watch {
         } else if (leaderless.get() >= LEADERLESS_MAX) {
             endAll(session -> session.context().requireLeader(), ErrorCode.NO_LEADER);
         }
+        access.review();
         catchUp.work();
         notices.answerRequests();
         sendOff();
@@ -214,6 +225,7 @@ public final class WatchHub implements Watch {
             if (batch == null) {
                 break;
             }
+            access.review();
             for (int j = 0; j < batch.size(); j++) {
                 fanOut(batch.get(j));
             }
@@ -312,7 +324,10 @@ public final class WatchHub implements Watch {
 
     private void handle(WatchSession session, WatchRequest request) {
         switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> control.create(session, request.getCreateRequest());
+            case CREATE_REQUEST -> {
+                control.create(session, request.getCreateRequest());
+                access.noteExpiry(session);
+            }
             case CANCEL_REQUEST ->
                 control.cancel(session, request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> notices.request(session);
@@ -347,6 +362,14 @@ public final class WatchHub implements Watch {
             homes.remove(home.executor());
             homesInOrder.remove(home);
         }
+    }
+
+    private void reviewAccess() {
+        access.review();
+    }
+
+    private void cancel(Watcher watcher, String reason) {
+        control.cancel(watcher, reason);
     }
 
     private void sendOff() {

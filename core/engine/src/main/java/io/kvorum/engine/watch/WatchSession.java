@@ -35,6 +35,9 @@ final class WatchSession implements WatchStream {
     private long nextId;
     private boolean open = true;
 
+    /** The caller when its latest watcher was created. */
+    WatchPermit permit = WatchPermit.UNLIMITED;
+
     /** Of the periodic notifications (R183); null while no watcher wants them. */
     Cancellable progressTimer;
 

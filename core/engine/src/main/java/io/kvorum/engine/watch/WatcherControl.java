@@ -1,5 +1,6 @@
 package io.kvorum.engine.watch;
 
+import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.answer.Header;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.ErrorCode;
@@ -59,12 +60,14 @@ final class WatcherControl {
         long published = history.publishedRevision();
         Header now = header.get().withRevision(published);
         WatchInterval interval = WatchInterval.of(request.getKey(), request.getRangeEnd());
+        WatchPermit permit = guard.permit(session.context());
         String refusal = refusal(session, request, interval);
         if (refusal != null) {
             session.outbox().submit(WatchAnswer.refused(now, refusal));
             interested = watchers != 0;
             return;
         }
+        session.permit = permit;
         long id = request.getWatchId() != 0 ? request.getWatchId() : session.assignId();
         Watcher watcher = new Watcher(
                 session,
@@ -113,10 +116,18 @@ final class WatcherControl {
     void cancel(WatchSession session, long id) {
         Watcher watcher = session.watcher(id);
         if (watcher != null) {
-            remove(watcher);
-            session.remove(watcher);
-            session.outbox().submit(WatchAnswer.canceled(header.get().withRevision(history.publishedRevision()), id));
+            cancel(watcher, "");
         }
+    }
+
+    /** Ends a watcher, and tells its client why. */
+    void cancel(Watcher watcher, String reason) {
+        remove(watcher);
+        watcher.session.remove(watcher);
+        Header now = header.get().withRevision(history.publishedRevision());
+        watcher.session
+                .outbox()
+                .submit(new WatchAnswer(now, watcher.id, false, true, 0, reason, false, EncodedEvents.NONE));
     }
 
     /** Ends all watchers of a stream without an answer. */

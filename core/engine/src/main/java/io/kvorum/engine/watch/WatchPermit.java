@@ -1,0 +1,28 @@
+package io.kvorum.engine.watch;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.error.KvorumException;
+import java.util.Optional;
+
+/** The identity under which the watchers of a stream were created, judged by the current users and roles. Watch lane. */
+public interface WatchPermit {
+    long NEVER = Long.MAX_VALUE;
+
+    /** Allows everything, for ever. */
+    WatchPermit UNLIMITED = new WatchPermit() {};
+
+    /** The wall-clock time in milliseconds at which the identity expires, or {@link #NEVER}. */
+    default long expiresMilliseconds() {
+        return NEVER;
+    }
+
+    /** Whether the caller was anonymous, and authentication has been enabled since. */
+    default boolean needsLogin() {
+        return false;
+    }
+
+    /** Why the caller may no longer read this interval; empty if it may. */
+    default Optional<KvorumException> refusal(ByteString key, ByteString rangeEnd) {
+        return Optional.empty();
+    }
+}

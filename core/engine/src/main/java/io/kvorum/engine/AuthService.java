@@ -138,6 +138,7 @@ final class AuthService implements Auth {
                 request,
                 reply,
                 caller -> hash(
+                        context,
                         !request.getOptions().getNoPassword(),
                         request.getPassword(),
                         reply,
@@ -161,6 +162,7 @@ final class AuthService implements Auth {
                 request,
                 reply,
                 caller -> hash(
+                        context,
                         // A forgotten field must not open the account to everybody.
                         !request.getPassword().isEmpty(),
                         request.getPassword(),
@@ -174,9 +176,9 @@ final class AuthService implements Auth {
     }
 
     /** Hashes a password that is {@code wanted}. Else the hash is empty, which no password matches. */
-    private void hash(boolean wanted, String password, Reply<?> reply, Consumer<String> next) {
+    private void hash(RequestContext context, boolean wanted, String password, Reply<?> reply, Consumer<String> next) {
         if (wanted) {
-            passwords.hash(password, Reply.of(next, reply::fail));
+            passwords.hash(context, password, Reply.of(next, reply::fail));
         } else {
             next.accept("");
         }

@@ -56,6 +56,7 @@ record AuthV2Service(CallGate calls, Proposals proposals, Passwords passwords, A
             return;
         }
         passwords.hash(
+                context,
                 password,
                 Reply.of(
                         hash -> {

@@ -75,7 +75,7 @@ record ServiceWiring(
         CallGate calls = calls(true);
         CallGate careCalls = calls(false);
         Passwords passwords = new Passwords(core.config.authentication(), core.runtime);
-        Authorization usersV2 = new Authorization(core.state.usersV2(), passwords, core.runtime.secureRandom());
+        Authorization usersV2 = new Authorization(core.state.usersV2(), passwords);
         Kv kv = kv(calls);
         Lease lease = lease(calls);
         Watch watch = new WatchService(calls, watches);

@@ -47,7 +47,7 @@ public final class Logins {
         this.store = store;
         this.tokens = tokens;
         this.callers = callers;
-        this.passwords = new KnownPasswords(passwords, random);
+        this.passwords = new KnownPasswords(passwords);
         this.proposals = proposals;
         this.gate = gate;
         this.applyLane = applyLane;
@@ -113,6 +113,7 @@ public final class Logins {
             RequestContext context, AuthenticateRequest request, AuthView view, Reply<String> reply) {
         User user = view.users().get(request.getName());
         passwords.matchesOnLane(
+                new PasswordClient(context, request.getName()),
                 request.getPassword(),
                 user == null ? "" : user.getPassword().toStringUtf8(),
                 Reply.of(

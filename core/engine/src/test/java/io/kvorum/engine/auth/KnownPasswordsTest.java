@@ -3,6 +3,7 @@ package io.kvorum.engine.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.Reply;
+import io.kvorum.api.RequestContext;
 import io.kvorum.engine.config.Authentication;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -19,8 +20,8 @@ class KnownPasswordsTest {
 
     private final Simulation simulation = new Simulation(1);
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "n1", Path.of("unused"));
-    private final KnownPasswords passwords =
-            new KnownPasswords(new Passwords(CHEAPEST, runtime), runtime.secureRandom());
+    private final KnownPasswords passwords = new KnownPasswords(new Passwords(CHEAPEST, runtime));
+    private final PasswordClient client = new PasswordClient(RequestContext.background(Runnable::run), "u");
     private final List<Boolean> answers = new ArrayList<>();
     private final Reply<Boolean> reply = Reply.of(answers::add, failure -> {
         throw failure;
@@ -28,23 +29,23 @@ class KnownPasswordsTest {
 
     @Test
     void aPasswordThatALoginHasProvenIsKnownAgain() {
-        passwords.matchesOnLane("hello", HELLO, reply);
+        passwords.matchesOnLane(client, "hello", HELLO, reply);
         assertThat(answers).isEmpty();
         simulation.settle();
-        passwords.matches("hello", HELLO, reply);
+        passwords.matches(client, "hello", HELLO, reply);
         assertThat(answers).containsExactly(true, true);
-        passwords.matchesOnLane("hello", HELLO, reply);
+        passwords.matchesOnLane(client, "hello", HELLO, reply);
         simulation.settle();
         assertThat(answers).containsExactly(true, true, true);
     }
 
     @Test
     void nothingElseIsKnownByIt() {
-        passwords.matchesOnLane("hello", HELLO, reply);
+        passwords.matchesOnLane(client, "hello", HELLO, reply);
         simulation.settle();
-        passwords.matches("hullo", HELLO, reply);
-        passwords.matches("hello", HELLO.replace('W', 'X'), reply);
-        passwords.matches("hello", "", reply);
+        passwords.matches(client, "hullo", HELLO, reply);
+        passwords.matches(client, "hello", HELLO.replace('W', 'X'), reply);
+        passwords.matches(client, "hello", "", reply);
         assertThat(answers).containsExactly(true);
         simulation.settle();
         assertThat(answers).containsExactly(true, false, false, false);

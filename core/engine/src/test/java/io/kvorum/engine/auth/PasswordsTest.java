@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.Reply;
+import io.kvorum.api.RequestContext;
 import io.kvorum.engine.config.Authentication;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -39,9 +40,13 @@ class PasswordsTest {
 
     private boolean matches(String password, String hash) {
         List<Boolean> answers = new ArrayList<>();
-        passwords.matches(password, ByteString.copyFromUtf8(hash), Reply.of(answers::add, failure -> {
-            throw failure;
-        }));
+        passwords.matches(
+                new PasswordClient(RequestContext.background(Runnable::run), "u"),
+                password,
+                ByteString.copyFromUtf8(hash),
+                Reply.of(answers::add, failure -> {
+                    throw failure;
+                }));
         simulation.settle();
         assertThat(answers).as(hash).hasSize(1);
         return answers.get(0);

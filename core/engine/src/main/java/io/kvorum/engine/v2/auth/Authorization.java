@@ -9,13 +9,13 @@ import io.kvorum.api.v2.AuthView;
 import io.kvorum.api.v2pb.StoredRole;
 import io.kvorum.api.v2pb.StoredUser;
 import io.kvorum.engine.auth.KnownPasswords;
+import io.kvorum.engine.auth.PasswordClient;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.state.v2.auth.AuthState;
 import io.kvorum.state.v2.auth.AuthV2Part;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 
 /** Who may do what while users are switched on (V204-V209). Any thread. */
 public final class Authorization {
@@ -24,10 +24,9 @@ public final class Authorization {
     private final AuthV2Part users;
     private final KnownPasswords passwords;
 
-    /** @param random safe for any thread */
-    public Authorization(AuthV2Part users, Passwords passwords, RandomGenerator random) {
+    public Authorization(AuthV2Part users, Passwords passwords) {
         this.users = users;
-        this.passwords = new KnownPasswords(passwords, random);
+        this.passwords = new KnownPasswords(passwords);
     }
 
     /** By what a caller shows who it is, besides its certificate. */
@@ -84,7 +83,11 @@ public final class Authorization {
             // The request goes on where its caller is at home: the lane of passwords has others to serve.
             Reply<Boolean> atHome =
                     Reply.of(right -> context.homeExecutor().execute(() -> reply.complete(right)), reply::fail);
-            passwords.matches(login.get().password(), user.getPasswordHash(), atHome);
+            passwords.matches(
+                    new PasswordClient(context, login.get().user()),
+                    login.get().password(),
+                    user.getPasswordHash(),
+                    atHome);
         }
     }
 

@@ -38,7 +38,7 @@ class AuthorizationTest {
     private final AuthV2Part users = new AuthV2Part(steps -> {});
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "n1", Path.of("unused"));
     private final Passwords passwords = new Passwords(CHEAPEST, runtime);
-    private final Authorization authorization = new Authorization(users, passwords, runtime.secureRandom());
+    private final Authorization authorization = new Authorization(users, passwords);
 
     private static Optional<Login> login(String user, String password) {
         return Optional.of(new Login(user, password));
@@ -83,7 +83,7 @@ class AuthorizationTest {
 
     private String hash(String password) {
         List<String> hashes = new ArrayList<>();
-        passwords.hash(password, Reply.of(hashes::add, failure -> {}));
+        passwords.hash(RequestContext.background(Runnable::run), password, Reply.of(hashes::add, failure -> {}));
         simulation.settle();
         return hashes.get(0);
     }

@@ -12,12 +12,19 @@ import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.interceptor.KeyAccess;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.NodeRuntime;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Refuses a request unless every limit that applies to it has tokens left. A refused request takes no tokens. */
 final class RateLimiter implements Interceptor {
     private static final ByteString HEALTH_CHECK_KEY = ByteString.copyFrom(new byte[1]);
+
+    /** Generated lease IDs have at least 12 digits. Shorter numbers are common in ordinary keys. */
+    private static final Pattern LEASE_SUFFIX = Pattern.compile("/-?[1-9a-f][0-9a-f]{11,15}\\z");
+
+    private static final int LEASE_SUFFIX_BYTES_MAX = 18;
 
     private final List<Quota> quotas = new ArrayList<>();
     private final Clock clock;
@@ -72,8 +79,9 @@ final class RateLimiter implements Interceptor {
     private static List<KeyAccess> limitedOperations(Call call) {
         Object request = call.request(Object.class).orElse(null);
         // Refusing to release a lock would stall the clients that wait for it.
-        if (request instanceof UnlockRequest
-                || request instanceof ResignRequest
+        if ((request instanceof UnlockRequest unlock && isLockKey(unlock.getKey()))
+                || (request instanceof ResignRequest resign
+                        && isLockKey(resign.getLeader().getKey()))
                 || (request instanceof RangeRequest range && isHealthCheck(range))) {
             return List.of();
         }
@@ -84,6 +92,12 @@ final class RateLimiter implements Interceptor {
             return List.of(new KeyAccess(type, ByteString.EMPTY, ByteString.EMPTY));
         }
         return keys;
+    }
+
+    /** Both calls delete any key that they are given. That of a lock or an election ends in its lease's ID. */
+    private static boolean isLockKey(ByteString key) {
+        ByteString end = key.substring(Math.max(0, key.size() - LEASE_SUFFIX_BYTES_MAX));
+        return LEASE_SUFFIX.matcher(end.toString(StandardCharsets.ISO_8859_1)).find();
     }
 
     /** The read behind {@code /health}, {@code /livez} and {@code /readyz}. It returns no value, so a client gains nothing from it. */

@@ -11,6 +11,7 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.api.v3electionpb.LeaderKey;
 import io.kvorum.api.v3electionpb.ResignRequest;
 import io.kvorum.api.v3lockpb.UnlockRequest;
 import io.kvorum.spi.interceptor.Call;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 final class RateLimiterTest {
     private static final int ATTEMPTS = 20;
+    private static final ByteString LOCK_KEY = ByteString.copyFromUtf8("jobs/694d8a1b2c3d4e05");
 
     private final Simulation simulation = new Simulation(1);
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "member", Path.of("unused"));
@@ -98,12 +100,26 @@ final class RateLimiterTest {
         for (Object request : List.of(
                 LeaseKeepAliveRequest.getDefaultInstance(),
                 LeaseRevokeRequest.getDefaultInstance(),
-                UnlockRequest.getDefaultInstance(),
-                ResignRequest.getDefaultInstance(),
+                UnlockRequest.newBuilder().setKey(LOCK_KEY).build(),
+                ResignRequest.newBuilder()
+                        .setLeader(LeaderKey.newBuilder().setKey(LOCK_KEY))
+                        .build(),
                 CompactionRequest.getDefaultInstance())) {
             assertThat(admitted(limiter, "", request))
                     .as(request.getClass().getName())
                     .isEqualTo(ATTEMPTS);
+        }
+    }
+
+    @Test
+    void deletingAnOrdinaryKeyWithUnlockOrResignIsAWrite() {
+        ByteString key = ByteString.copyFromUtf8("users/42");
+        for (Object request : List.of(
+                UnlockRequest.newBuilder().setKey(key).build(),
+                ResignRequest.newBuilder()
+                        .setLeader(LeaderKey.newBuilder().setKey(key))
+                        .build())) {
+            assertThat(admitted(limiter("writes=1/h"), "", request)).isOne();
         }
     }
 

@@ -1,10 +1,8 @@
 package io.kvorum.journal.postgres;
 
+import io.kvorum.formats.FileText;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A file that contains the role's password. It is read for every new connection, so that a rotation needs no restart. */
@@ -18,16 +16,15 @@ record PasswordFile(Path path) {
      */
     String read() {
         String text;
-        try (InputStream content = Files.newInputStream(path)) {
-            text = new String(content.readNBytes(BYTES_MAX), StandardCharsets.UTF_8);
+        try {
+            text = FileText.read(path, BYTES_MAX);
         } catch (IOException failure) {
             throw new ComponentException(
-                    "cannot read --consensus-journal-password-file " + path + " ("
-                            + failure.getClass().getSimpleName() + "); check the path and the file's permissions",
+                    "cannot read --consensus-journal-password-file " + path + " (" + failure
+                            + "); check the path and the file's permissions",
                     failure);
         }
-        return text.replaceFirst("^\\uFEFF", "")
-                .lines()
+        return text.lines()
                 .findFirst()
                 .filter(line -> !line.isEmpty())
                 .orElseThrow(() -> new ComponentException("the first line of --consensus-journal-password-file " + path

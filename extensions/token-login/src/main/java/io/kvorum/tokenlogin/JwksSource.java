@@ -1,9 +1,9 @@
 package io.kvorum.tokenlogin;
 
+import io.kvorum.formats.FileText;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Where the issuer's keys are read from. */
@@ -30,13 +30,7 @@ interface JwksSource {
     record File(Path path) implements JwksSource {
         @Override
         public byte[] read() throws IOException {
-            try (InputStream in = Files.newInputStream(path)) {
-                byte[] document = in.readNBytes(BYTES_MAX + 1);
-                if (document.length > BYTES_MAX) {
-                    throw new IOException("the file is larger than 1 MiB");
-                }
-                return document;
-            }
+            return FileText.read(path, BYTES_MAX).getBytes(StandardCharsets.UTF_8);
         }
 
         @Override

@@ -1,6 +1,8 @@
 package io.kvorum.tokenlogin;
 
+import io.kvorum.formats.FileText;
 import io.kvorum.spi.ComponentException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +13,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -69,7 +70,9 @@ final class JwksUrl implements JwksSource {
     }
 
     private static SSLContext trusting(String caFile) {
-        try (InputStream in = Files.newInputStream(Path.of(caFile))) {
+        try {
+            InputStream in = new ByteArrayInputStream(
+                    FileText.read(Path.of(caFile), BYTES_MAX).getBytes(StandardCharsets.UTF_8));
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
@@ -124,9 +127,7 @@ final class JwksUrl implements JwksSource {
     private String token() throws IOException {
         String token;
         try {
-            token = new String(new JwksSource.File(Path.of(tokenFile)).read(), StandardCharsets.UTF_8)
-                    .replaceFirst("^\\uFEFF", "")
-                    .strip();
+            token = FileText.read(Path.of(tokenFile), BYTES_MAX).strip();
         } catch (IOException unreadable) {
             throw new IOException("cannot read --token-login-jwks-token-file: " + unreadable, unreadable);
         }

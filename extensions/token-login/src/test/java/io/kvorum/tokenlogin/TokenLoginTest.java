@@ -278,7 +278,7 @@ final class TokenLoginTest {
 
         issuer.requiredAuthorization = "Bearer second";
         issuer.rotate("second", newKey());
-        Files.writeString(file, "\uFEFFsecond\r\n");
+        Files.writeString(file, "\uFEFFsecond\r\n", StandardCharsets.UTF_16LE);
         passTheRateLimit();
         assertThat(verify(login, issuer.token())).isPresent();
 

@@ -8,9 +8,9 @@ import io.kvorum.api.etcdserverpb.AuthenticateResponse;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Connection;
+import io.kvorum.formats.FileText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -136,7 +136,7 @@ final class Login {
         static Secret inFile(Path file) {
             return from(() -> {
                 try {
-                    return Files.readString(file).replaceFirst("^\\uFEFF", "").strip();
+                    return FileText.read(file, 1 << 20).strip();
                 } catch (IOException unreadable) {
                     throw new UncheckedIOException("cannot read the token file " + file, unreadable);
                 }

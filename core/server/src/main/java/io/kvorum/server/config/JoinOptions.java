@@ -2,13 +2,13 @@ package io.kvorum.server.config;
 
 import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.engine.config.JoinSecret;
+import io.kvorum.formats.FileText;
 import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.JoinSettings;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.TransportSecurity;
 import io.kvorum.server.config.setting.UrlList;
-import io.kvorum.server.config.source.FileText;
 import io.kvorum.server.config.source.Findings;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;

@@ -1,11 +1,10 @@
 package io.kvorum.archive.format;
 
+import io.kvorum.formats.FileText;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
@@ -38,8 +37,8 @@ public final class ArchiveKey {
      */
     public static ArchiveKey read(Path file) {
         String text;
-        try (InputStream in = Files.newInputStream(file)) {
-            text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.US_ASCII).strip();
+        try {
+            text = FileText.read(file, FILE_BYTES_MAX).strip();
         } catch (IOException unreadable) {
             throw new ComponentException("cannot read the archive key file: " + unreadable, unreadable);
         }

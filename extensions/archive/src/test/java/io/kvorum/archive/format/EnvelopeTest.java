@@ -104,6 +104,18 @@ final class EnvelopeTest {
                 .hasMessageNotContaining("hunter2");
     }
 
+    @Test
+    void aKeyFileMayBeSavedByPowerShell() throws IOException {
+        byte[] object = write(new byte[] {1}, key('7'));
+        Path file =
+                Files.writeString(home.resolve("saved"), "\uFEFF" + "7".repeat(64) + "\r\n", StandardCharsets.UTF_16LE);
+
+        assertThat(Envelope.read(NAME, new ByteArrayInputStream(object), ArchiveKey.read(file))
+                        .header())
+                .isEqualTo(Envelope.read(NAME, new ByteArrayInputStream(object), key('7'))
+                        .header());
+    }
+
     private ArchiveKey key(char digit) throws IOException {
         return ArchiveKey.read(
                 Files.writeString(home.resolve("key"), String.valueOf(digit).repeat(64) + "\n"));

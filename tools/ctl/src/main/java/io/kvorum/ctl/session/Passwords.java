@@ -6,6 +6,7 @@ import io.kvorum.ctl.text.Text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 
 /** Asks for passwords (T277–T280). */
 public final class Passwords {
@@ -52,6 +53,8 @@ public final class Passwords {
         } catch (IOException unreadable) {
             throw Failure.badArguments("failed to ask password: " + unreadable.getMessage());
         }
-        return Text.of(line.toByteArray());
+        byte[] bytes = line.toByteArray();
+        boolean crlf = bytes.length > 0 && bytes[bytes.length - 1] == '\r';
+        return Text.of(crlf ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
     }
 }

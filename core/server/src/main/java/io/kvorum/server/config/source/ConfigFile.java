@@ -1,8 +1,10 @@
 package io.kvorum.server.config.source;
 
+import io.kvorum.formats.FileText;
 import io.kvorum.server.config.setting.SettingCatalog;
 import io.kvorum.spi.config.ConfigKey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,7 +40,7 @@ public final class ConfigFile {
         ConfigFile file = new ConfigFile(name, findings);
         try {
             new YamlText(name, findings)
-                    .read(FileText.read(Path.of(name)))
+                    .read(FileText.decode(Files.readAllBytes(Path.of(name))))
                     .ifPresent(settings -> file.collect("", settings, BLOCKS_MAX));
         } catch (IOException unreadable) {
             findings.refuse("error loading config file " + name + ": " + unreadable);

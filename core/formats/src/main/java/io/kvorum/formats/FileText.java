@@ -1,6 +1,7 @@
-package io.kvorum.server.config.source;
+package io.kvorum.formats;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -14,9 +15,21 @@ public final class FileText {
 
     private FileText() {}
 
-    /** @throws IllegalArgumentException with a sentence, if it is no text */
-    static String read(Path file) throws IOException {
-        return decode(Files.readAllBytes(file));
+    /**
+     * Reads a file that a user has supplied, which may be a pipe.
+     *
+     * @throws IOException also if the file is larger than {@code bytesMax}, or is not text
+     */
+    public static String read(Path file, int bytesMax) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(bytesMax + 1);
+            if (bytes.length > bytesMax) {
+                throw new IOException(file + " is larger than " + bytesMax + " bytes");
+            }
+            return decode(bytes);
+        } catch (IllegalArgumentException notText) {
+            throw new IOException(file + ": " + notText.getMessage(), notText);
+        }
     }
 
     /**

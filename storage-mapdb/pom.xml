@@ -23,6 +23,10 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-spi</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
     <!-- It asks for ranges of versions, so whoever depends on this module would get what is newest that day: here are the ones that
          it was tested with -->
     <dependency>

@@ -1,5 +1,6 @@
 package io.kvorum.storage.rocksdb;
 
+import io.kvorum.formats.OpenFileLimit;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.Keyspace.SizeClass;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class StoreOptions implements AutoCloseable {
                 .setAtomicFlush(true)
                 .setAvoidFlushDuringShutdown(true)
                 .setMaxBgErrorResumeCount(0)
+                .setMaxOpenFiles(OpenFileLimit.ofProcess().storageFiles())
                 // With two buffers, the half of the memory: one is written to a file while the other fills
                 .setDbWriteBufferSize(memory.settings().writeBufferBytes() / 2)
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)

@@ -1,5 +1,6 @@
 package io.kvorum.transport.netty;
 
+import io.kvorum.formats.OpenFileLimit;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
@@ -7,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.group.ChannelGroup;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Counts connections as they are accepted and pauses accepting at the limit: clients then wait in the socket's backlog,
@@ -14,7 +16,12 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 @Sharable
 final class ConnectionCounter extends ChannelInboundHandlerAdapter {
+    /** The open files are counted this often while the connections rise to their limit. */
+    private static final int COUNTS = 32;
+
     private final int connectionsMax;
+    private final OpenFileLimit files = OpenFileLimit.ofProcess();
+    private final AtomicInteger accepted = new AtomicInteger();
     private final ListenerMetrics metrics;
     private final ChannelGroup connections;
     private final Set<Channel> paused = ConcurrentHashMap.newKeySet();
@@ -31,18 +38,30 @@ final class ConnectionCounter extends ChannelInboundHandlerAdapter {
         metrics.accepted.increment();
         connections.add(connection);
         connection.closeFuture().addListener(closed -> ended());
-        if (metrics.connections.incrementAndGet() >= connectionsMax) {
+        int open = metrics.connections.incrementAndGet();
+        if (accepted.incrementAndGet() >= files.connections(0) / COUNTS && open >= files.connections(0) / COUNTS) {
+            accepted.set(0);
+            adjustLimit();
+        }
+        if (open >= metrics.limit) {
             paused.add(ctx.channel());
             ctx.channel().config().setAutoRead(false);
-            if (metrics.connections.get() < connectionsMax) {
+            if (metrics.connections.get() < metrics.limit) {
                 resume();
             }
         }
         ctx.fireChannelRead(message);
     }
 
+    /** Leaves the member the files that it really uses, whichever plug-ins it runs. */
+    private void adjustLimit() {
+        int connections = metrics.connections.get();
+        OpenFileLimit.countOpenFiles()
+                .ifPresent(all -> metrics.limit = Math.min(connectionsMax, files.connections(all - connections)));
+    }
+
     private void ended() {
-        if (metrics.connections.decrementAndGet() < connectionsMax) {
+        if (metrics.connections.decrementAndGet() < metrics.limit) {
             resume();
         }
     }

@@ -14,13 +14,15 @@ final class ListenerMetrics {
     final Metrics.Counter crowded;
     final Metrics.Counter accepted;
 
+    volatile int limit;
+
     ListenerMetrics(Metrics metrics, int connectionsMax) {
+        limit = connectionsMax;
         unknown = metrics.counter(DROPPED, DROPPED_HELP, "reason", "unknown_protocol");
         silent = metrics.counter(DROPPED, DROPPED_HELP, "reason", "silent");
         crowded = metrics.counter(DROPPED, DROPPED_HELP, "reason", "crowded");
         accepted = metrics.counter("kvorum_client_connections_accepted_total", "Client connections accepted.");
         metrics.gauge("kvorum_client_connections", "Open client connections.", connections::get);
-        metrics.gauge(
-                "kvorum_client_connections_limit", "Maximum number of open client connections.", () -> connectionsMax);
+        metrics.gauge("kvorum_client_connections_limit", "Maximum number of open client connections.", () -> limit);
     }
 }

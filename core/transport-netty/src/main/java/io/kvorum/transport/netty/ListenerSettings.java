@@ -1,5 +1,6 @@
 package io.kvorum.transport.netty;
 
+import io.kvorum.formats.OpenFileLimit;
 import java.time.Duration;
 
 /**
@@ -7,7 +8,7 @@ import java.time.Duration;
  *
  * @param eventLoops threads that read and write, at least 1
  * @param nativeTransport whether to use epoll where it is available
- * @param connectionsMax open connections; beyond, accepting pauses
+ * @param connectionsMax open connections; beyond, accepting pauses. The other open files of the process can lower it
  * @param newcomersMax connections that have not said what they speak; beyond, the oldest one of them is closed
  * @param firstBytesTimeout how long a connection may stay silent, or stop in the middle of its first words
  */
@@ -18,7 +19,7 @@ record ListenerSettings(
 
     /** One loop per core, and as many connections as the process may have files open. */
     static ListenerSettings defaults() {
-        int connections = OpenFiles.connectionsMax();
+        int connections = OpenFileLimit.ofProcess().connections(0);
         return new ListenerSettings(
                 Runtime.getRuntime().availableProcessors(),
                 true,

@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb.value;
 
+import io.kvorum.formats.OpenFileLimit;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
@@ -36,7 +37,11 @@ public final class ValueDirectory {
     private final Map<Integer, StoreFile> open = new LinkedHashMap<>(16, 0.75f, true);
 
     ValueDirectory(StoreFiles files, Path root, long number) {
-        this(files, root, number, OPEN_FILES_MAX);
+        this(
+                files,
+                root,
+                number,
+                Math.min(OPEN_FILES_MAX, OpenFileLimit.ofProcess().storageFiles()));
     }
 
     ValueDirectory(StoreFiles files, Path root, long number, int openFilesMax) {

@@ -15,6 +15,7 @@ import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.config.source.Problem;
+import io.kvorum.server.logging.LogOutputs;
 import io.kvorum.server.logging.ProcessLogging;
 import io.kvorum.server.peers.FounderBarrier;
 import io.kvorum.server.peers.RemovedMemberException;
@@ -41,6 +42,7 @@ public final class Main {
     public static void main(String[] arguments) {
         tellLibraries();
         int code = run(arguments, System.getenv());
+        LogOutputs.drain();
         if (code != 0) {
             System.exit(code);
         }

@@ -1,5 +1,6 @@
 package io.kvorum.server;
 
+import io.kvorum.server.logging.LogOutputs;
 import io.kvorum.server.wiring.Node;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,6 +43,7 @@ final class ProcessEnd {
         node.ifPresent(Node::close);
         if (!byItself) {
             LOG.info("closed the member");
+            LogOutputs.drain();
             if (ProcessHandle.current().pid() == 1 || systemd.isAwaited()) {
                 Runtime.getRuntime().halt(0);
             } else if (systemd.isSupervisor()) {

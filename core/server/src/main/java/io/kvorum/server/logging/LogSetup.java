@@ -51,7 +51,7 @@ public final class LogSetup {
         // And several times a second for a member whose name nobody knows, which PeerLink has told once.
         context.getLogger("io.grpc.internal.ManagedChannelImpl").setLevel(Level.ERROR);
         context.getLogger("io.kvorum").setLevel(levelOf(level));
-        for (OutputStream stream : streams) {
+        for (OutputStream stream : LogOutputs.detach(streams)) {
             root.addAppender(
                     appender(context, stream, json ? new JsonLayout() : new ConsoleLayout(TimeZone.getDefault())));
         }

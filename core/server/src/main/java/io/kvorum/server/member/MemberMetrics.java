@@ -5,6 +5,7 @@ import io.kvorum.server.config.Release;
 import io.kvorum.server.config.setting.FeatureGate;
 import io.kvorum.server.config.setting.FeatureGates;
 import io.kvorum.server.config.setting.TuningSettings;
+import io.kvorum.server.logging.LogOutputs;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.storage.StorageBackend;
 
@@ -28,6 +29,10 @@ public final class MemberMetrics {
                     "stage",
                     gate.stage().name());
         }
+        metrics.gauge(
+                "kvorum_log_dropped_lines",
+                "Log lines that this process has dropped because a log output was blocked or failed.",
+                LogOutputs::droppedLines);
         long quota = EngineSettings.quotaBytes(configuration);
         metrics.gauge(
                 "etcd_server_go_version",

@@ -84,10 +84,11 @@ final class Scrub {
                     int size = rows.key().length() + rows.value().length();
                     bytes.add(size);
                     left -= Math.max(1, size);
-                    next = rows.key();
                     more = rows.next();
                 }
-                if (!more) {
+                if (more) {
+                    next = rows.key();
+                } else {
                     column++;
                     next = Bytes.EMPTY;
                 }

@@ -99,6 +99,22 @@ final class DamagedFilesTest {
     }
 
     @Test
+    void sto8_theScrubGetsPastARowThatExceedsItsRate() {
+        Simulation simulation = new Simulation(1);
+        SimulatedRuntime simulated = new SimulatedRuntime(simulation, "scrubbed", home);
+        int large = 5 << 20;
+        try (StorageBackend unread = SampleStorage.open(simulated, home.resolve("large"))) {
+            unread.apply(new WriteBatch()
+                    .put(SampleStorage.FACTS, Bytes.utf8("a"), Bytes.wrap(new byte[large]))
+                    .put(SampleStorage.FACTS, Bytes.utf8("b"), Bytes.wrap(new byte[7])));
+            simulation.runFor(Duration.ofMinutes(1));
+            assertThat(simulated.metrics().count("kvorum_storage_scrubbed_bytes_total") % (large + 1))
+                    .as("bytes of the small row")
+                    .isPositive();
+        }
+    }
+
+    @Test
     void sto8_damageThatNobodyReadsIsFoundByTheScrub() {
         Simulation simulation = new Simulation(1);
         SimulatedRuntime simulated = new SimulatedRuntime(simulation, "scrubbed", home);

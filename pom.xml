@@ -844,6 +844,7 @@
             <forkCount>${kvorum.test.forks}</forkCount>
             <groups>${kvorum.tags.unit}</groups>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <properties>
               <!-- A failed property prints its seed; a file of such would be written by two JVMs at once -->
               <configurationParameters>
@@ -874,6 +875,7 @@
             <forkCount>${kvorum.test.forks}</forkCount>
             <groups>${kvorum.tags.integration}</groups>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <properties>
               <configurationParameters>${kvorum.test.limits}</configurationParameters>
             </properties>

@@ -9,6 +9,9 @@ import io.kvorum.transport.grpc.TestNode;
 import io.kvorum.transport.grpc.http2.FrameClient.Frame;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.net.SocketTimeoutException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +20,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ClientLimitsTest {
     private static final String PUT = "/etcdserverpb.KV/Put";
     private static final int CANCEL = Http2Error.CANCEL.number;
+
+    /** Netty logs each frame of a flood at INFO, which a server process does not print. Referenced, so that the level is kept. */
+    private static final Logger FRAME_LOG =
+            Logger.getLogger("io.netty.handler.codec.http2.DefaultHttp2ConnectionDecoder");
+
+    @BeforeAll
+    static void logAsAServerDoes() {
+        FRAME_LOG.setLevel(Level.WARNING);
+    }
 
     private static void expectStillServed(TestNode node, FrameClient client, int stream) throws Exception {
         node.services.onRange((request, reply) -> reply.complete(ScriptedServices.found("k", "v")));

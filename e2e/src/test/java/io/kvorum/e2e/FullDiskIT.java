@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A disk of the log that gets full: a small file system, where the machine lets us mount one. The data have
- * another one: a storage that finds no room ends its member, and if it shared the disk it would be a matter of time which
- * of both found the end first.
+ * another one; {@link ExhaustionIT} fills that.
  */
 final class FullDiskIT {
     /** The least that XFS wants, and some. */

@@ -182,9 +182,13 @@ public final class ClusterRun {
     }
 
     private FaultPlan drawPlan() {
-        if (settings.faultPause().isZero()) {
-            return new FaultPlan(List.of());
-        }
+        return settings.faultPause().isZero()
+                ? new FaultPlan(List.of())
+                : drawFailures()
+                        .withSlowDisks(simulation.random("slow disks"), settings.members(), settings.duration());
+    }
+
+    private FaultPlan drawFailures() {
         if (settings.selfHealing()) {
             return HealingPlan.draw(simulation.random("faults"), settings);
         }

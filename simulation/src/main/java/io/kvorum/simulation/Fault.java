@@ -86,6 +86,14 @@ sealed interface Fault {
         }
     }
 
+    /** Every sync of the log takes long, on a member and those that follow it, {@code count} in all. */
+    record SlowDisks(int member, int count, Duration syncTime, Duration duration) implements Fault {
+        @Override
+        public String name() {
+            return "slow disks";
+        }
+    }
+
     /** A member's wall clock jumps. */
     record WallJump(int member, Duration skew) implements Fault {
         @Override

@@ -99,6 +99,7 @@ final class FaultInjector {
             node.disk().setCapacity(Long.MAX_VALUE);
             node.disk().failNoMore();
             node.setClockRate(1);
+            node.setSyncTime(Duration.ZERO);
             if (node.isAlive()) {
                 node.runtime().resume();
             }
@@ -210,6 +211,8 @@ final class FaultInjector {
             return slowDown(
                     node(slow.member()),
                     simulation.nanoseconds() + slow.duration().toNanos());
+        } else if (fault instanceof Fault.SlowDisks slow) {
+            return slowDownDisks(slow);
         } else if (fault instanceof Fault.Intruder intrusion) {
             new SimulatedIntruder(simulation, network, fleet).talkFor(intrusion.duration());
             return true;
@@ -370,6 +373,16 @@ final class FaultInjector {
         pause(node, Duration.ofMillis(40));
         simulation.after(Duration.ofMillis(41), () -> slowDown(node, until));
         return true;
+    }
+
+    private boolean slowDownDisks(Fault.SlowDisks fault) {
+        int first = fault.member() == Fault.LEADER ? leaderPlace() : fault.member();
+        for (int i = 0; first >= 0 && i < Math.min(fault.count(), fleet.nodes().size()); i++) {
+            SimulatedNode node = node(first + i);
+            node.setSyncTime(fault.syncTime());
+            simulation.after(fault.duration(), () -> node.setSyncTime(Duration.ZERO));
+        }
+        return first >= 0;
     }
 
     private boolean transfer(SimulatedNode to) {

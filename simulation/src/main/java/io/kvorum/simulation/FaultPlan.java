@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 record FaultPlan(List<Event> events) {
     private static final int LOST_MAJORITY_ONE_IN = 6;
     private static final int INTRUDER_ONE_IN = 4;
+    private static final int SLOW_DISKS_ONE_IN = 3;
     private static final CrashLoss[] LOSSES = CrashLoss.values();
 
     FaultPlan {
@@ -71,6 +72,25 @@ record FaultPlan(List<Event> events) {
                     kind == names.size()
                             ? new Fault.Emptied(random.nextInt(members), milliseconds(random, 1, 2_000))
                             : new Fault.Shared(names.get(kind), milliseconds(random, 10, 6_000))));
+        }
+        all.sort(Comparator.comparing(Event::at));
+        return new FaultPlan(all);
+    }
+
+    /** The same, and in some runs periods in which one, two or all members have slow disks. */
+    FaultPlan withSlowDisks(RandomGenerator random, int members, Duration duration) {
+        if (random.nextInt(SLOW_DISKS_ONE_IN) != 0) {
+            return this;
+        }
+        List<Event> all = new ArrayList<>(events);
+        Duration at = milliseconds(random, 1_000, 10_000);
+        while (at.compareTo(duration) < 0) {
+            int member = random.nextBoolean() ? Fault.LEADER : random.nextInt(members);
+            int count = List.of(1, 1, 2, Integer.MAX_VALUE).get(random.nextInt(4));
+            Duration syncTime = milliseconds(random, 15, random.nextInt(4) == 0 ? 1_500 : 400);
+            Duration length = milliseconds(random, 1_000, 8_000);
+            all.add(new Event(at, new Fault.SlowDisks(member, count, syncTime, length)));
+            at = at.plus(length).plus(milliseconds(random, 1_000, 30_000));
         }
         all.sort(Comparator.comparing(Event::at));
         return new FaultPlan(all);

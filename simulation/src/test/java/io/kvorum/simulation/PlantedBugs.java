@@ -4,6 +4,7 @@ import static io.kvorum.simulation.WrongMessages.FIELDS;
 
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.simulation.part.ConsensusDecorator;
+import io.kvorum.simulation.part.MachineDecorator;
 import io.kvorum.simulation.part.PeerDecorator;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -16,6 +17,7 @@ import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.wal.WalDecorator;
 import io.kvorum.spi.wal.WriteAheadLog;
+import io.kvorum.tck.sim.disk.CrashLoss;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,6 +159,14 @@ final class PlantedBugs {
                         PlantedBugs::leadersInTurn,
                         () -> eachWith(CountingOldTerms::new).withDuration(Duration.ofSeconds(40)),
                         300),
+                new Bug(
+                        "the storage gets ahead of a slow log",
+                        seed -> crashesOfASlowMember(),
+                        () -> SimulationSettings.of(3, WrongParts.machine(machine -> new MachineDecorator(machine) {
+                            @Override
+                            public void onLogDurable(long index) {}
+                        })),
+                        20),
                 bug("the log forgets its last entry when it is opened", WrongParts.replay(PlantedBugs::dropLast), 50));
     }
 
@@ -244,6 +254,17 @@ final class PlantedBugs {
                             }
                         }),
                         50));
+    }
+
+    static FaultPlan crashesOfASlowMember() {
+        List<FaultPlan.Event> events = new ArrayList<>();
+        events.add(new FaultPlan.Event(
+                Duration.ofSeconds(1), new Fault.SlowDisks(0, 1, Duration.ofMillis(700), Duration.ofSeconds(14))));
+        for (int second = 5; second < 15; second += 4) {
+            events.add(new FaultPlan.Event(
+                    Duration.ofSeconds(second), new Fault.Crash(0, CrashLoss.NOTHING, Duration.ofMillis(100))));
+        }
+        return new FaultPlan(events);
     }
 
     /** Skips the sync if only votes and terms wait for it. */

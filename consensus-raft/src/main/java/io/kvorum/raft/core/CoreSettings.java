@@ -40,7 +40,8 @@ public record CoreSettings(
                 preVote,
                 electionTickAdvance,
                 1 << 20,
-                256,
+                // A follower acknowledges after its sync, and must keep receiving entries during a slow one.
+                2048,
                 pendingBytesMax / 8,
                 pendingBytesMax,
                 pendingBytesMax / 4);

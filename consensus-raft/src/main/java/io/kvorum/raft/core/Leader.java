@@ -75,10 +75,15 @@ final class Leader extends Role {
                 return;
             }
         }
-        if (slowLog.tick()) {
+        SlowLog.Verdict disk = slowLog.tick();
+        if (disk == SlowLog.Verdict.STEP_DOWN) {
             handOver();
             stepDown(StepDown.SLOW_LOG);
             return;
+        }
+        if (disk == SlowLog.Verdict.TRANSFER && transferTarget.isEmpty() && !leaving) {
+            member.outbox().stepDown(StepDown.SLOWER_THAN_OTHERS);
+            transferLeadership(slowLog.successor());
         }
         if (hasCommittedInTerm()) {
             member.led();

@@ -183,7 +183,7 @@ public final class RaftCore implements Transitions {
 
     /** Input: every part up to this {@link Ready#sequence()} is durable. */
     public void stored(long sequence) {
-        member.log().pipeline().stored(sequence);
+        member.log().onStored(sequence);
         role.onStored();
     }
 
@@ -246,6 +246,11 @@ public final class RaftCore implements Transitions {
     /** Input: the log gave up everything up to {@code index}, which was handed out for applying before. */
     public void released(long index) {
         member.log().releaseUpTo(index);
+    }
+
+    /** Input: whether committed entries are handed out before they are durable here. They take the memory of the cache. */
+    public void applyAhead(boolean ahead) {
+        member.log().setLeadMax(ahead ? member.settings().cacheBytesMax() : 0);
     }
 
     /** Input: whether the log has no room for clients' commands. */
@@ -359,6 +364,16 @@ public final class RaftCore implements Transitions {
 
     public long commitIndex() {
         return member.log().commit();
+    }
+
+    /** The last entry that is durable in this member's log. */
+    public long storedIndex() {
+        return member.log().stored();
+    }
+
+    /** The last entry that is both handed out and durable in this member's log. */
+    public long settledIndex() {
+        return member.log().settled();
     }
 
     /** Size of the entries in memory that were not handed out yet, in bytes. */

@@ -127,6 +127,12 @@ final class Replication {
                         : followers.get(id).match());
     }
 
+    /** The highest index that is durable on a majority of the voters that does not include this member. */
+    long majorityMatchOfOthers() {
+        return member.majority()
+                .reached(id -> id.equals(member.self()) ? 0 : followers.get(id).match());
+    }
+
     /** The highest round of heartbeats that a majority has answered. */
     long majorityRound() {
         return member.majority()
@@ -221,7 +227,7 @@ final class Replication {
                     .fetch(new LogFetch(
                             follower,
                             progress.next(),
-                            Math.min(log.handed(), lastFor(follower)),
+                            Math.min(log.settled(), lastFor(follower)),
                             member.settings().appendBytesMax()));
         }
     }

@@ -2,25 +2,32 @@ package io.kvorum.raft.core;
 
 import io.kvorum.raft.core.log.LogStall;
 import io.kvorum.spi.MemberId;
+import java.util.Comparator;
 
 /**
- * Decides when a leader gives way because of its disk: one sync has lasted an election timeout, and another voter stores entries more than
- * twice as fast. If all disks are slow, as on shared storage, an election would only add syncs to the ones that clients wait for.
- *
- * <p>The followers' speed is sampled with one entry at a time, from its append until the first voter acknowledges it.
+ * Decides when a leader gives way because of its disk. It compares itself with the majority that remains without it: unless all of those
+ * are faster, commits would be no quicker under another leader, and the election itself would wait for a slow sync.
  */
 final class SlowLog {
+    /** Consecutive slow samples before the first transfer. Doubles after each attempt, because writes wait during one. */
+    private static final int SLOW_SAMPLES = 10;
+
+    /** What the leader should do. */
+    enum Verdict {
+        STAY,
+        /** Its syncs have taken more than twice as long as the others' for some time. */
+        TRANSFER,
+        /** One sync has lasted an election timeout, and more than twice as long as the others need. */
+        STEP_DOWN
+    }
+
     private final MemberState member;
     private final Replication replication;
     private final LogStall stall;
-
-    private long lastIndexSeen;
-
-    /** The entry that is being timed, or 0. */
-    private long sampledIndex;
-
-    private int sampleTicks;
-    private int lastSampleTicks;
+    private final Latency own = new Latency();
+    private final Latency others = new Latency();
+    private int slowSamples;
+    private long slowSamplesMax = SLOW_SAMPLES;
 
     SlowLog(MemberState member, Replication replication) {
         this.member = member;
@@ -28,38 +35,64 @@ final class SlowLog {
         this.stall = new LogStall(member.log().pipeline(), member.settings().electionTicks());
     }
 
-    /** Returns whether the leader should step down. */
-    boolean tick() {
-        long acknowledged = highestMatchOfOtherVoters();
-        sample(acknowledged);
-        return stall.tick()
-                && acknowledged > member.log().stored()
-                && stall.ticks() > 2 * Math.max(sampleTicks, lastSampleTicks);
+    Verdict tick() {
+        long stored = member.log().stored();
+        long acknowledged = replication.majorityMatchOfOthers();
+        others.tick(member.log().lastIndex(), acknowledged);
+        if (own.tick(member.log().lastIndex(), stored)) {
+            slowSamples = own.ticks() > 2L * others.ticks() ? slowSamples + 1 : 0;
+        }
+        if (stall.tick() && acknowledged > stored && stall.ticks() > 2L * others.ticks()) {
+            return Verdict.STEP_DOWN;
+        }
+        if (slowSamples < slowSamplesMax) {
+            return Verdict.STAY;
+        }
+        slowSamples = 0;
+        slowSamplesMax *= 2;
+        return Verdict.TRANSFER;
     }
 
-    private void sample(long acknowledged) {
-        long lastIndex = member.log().lastIndex();
-        if (sampledIndex == 0 && lastIndex > lastIndexSeen) {
-            sampledIndex = lastIndex;
-        }
-        lastIndexSeen = lastIndex;
-        if (sampledIndex != 0) {
-            sampleTicks++;
-            if (acknowledged >= sampledIndex) {
-                lastSampleTicks = sampleTicks;
-                sampleTicks = 0;
-                sampledIndex = 0;
-            }
-        }
+    /** The other voter with the longest log. Only after {@link Verdict#TRANSFER}. */
+    MemberId successor() {
+        return member.membership().voters().stream()
+                .filter(voter -> !voter.equals(member.self()))
+                .max(Comparator.comparingLong(
+                        voter -> replication.progress(voter).match()))
+                .orElseThrow();
     }
 
-    private long highestMatchOfOtherVoters() {
-        long highest = 0;
-        for (MemberId voter : member.membership().voters()) {
-            if (!voter.equals(member.self())) {
-                highest = Math.max(highest, replication.progress(voter).match());
+    /** Times one entry after another, from its append until it is durable. */
+    private static final class Latency {
+        private long lastIndexSeen;
+
+        /** The entry that is being timed, or 0. */
+        private long sampledIndex;
+
+        private int runningTicks;
+        private int lastTicks;
+
+        /** Returns whether a sample was completed. */
+        boolean tick(long lastIndex, long durableIndex) {
+            if (sampledIndex == 0 && lastIndex > lastIndexSeen) {
+                sampledIndex = lastIndex;
             }
+            lastIndexSeen = lastIndex;
+            if (sampledIndex == 0) {
+                return false;
+            }
+            runningTicks++;
+            if (durableIndex < sampledIndex) {
+                return false;
+            }
+            lastTicks = runningTicks;
+            runningTicks = 0;
+            sampledIndex = 0;
+            return true;
         }
-        return highest;
+
+        int ticks() {
+            return Math.max(runningTicks, lastTicks);
+        }
     }
 }

@@ -47,6 +47,11 @@ final class EntryDelivery {
     private volatile boolean roomWanted;
     private volatile boolean stopped;
     private volatile long appliedIndex;
+    private volatile long logDurableIndex;
+
+    /** The last entry that was queued. Raft lane. */
+    private long queuedIndex;
+
     private LeaderView toldView;
     private long askedIndex;
     private long bytesSinceAsked;
@@ -79,6 +84,7 @@ final class EntryDelivery {
         this.machine = machine;
         this.appliedIndex = appliedIndex;
         this.askedIndex = appliedIndex;
+        this.logDurableIndex = appliedIndex;
         this.durableAfterEntries = durableAfterEntries;
         this.raft = raft;
         this.onDurable = onDurable;
@@ -112,8 +118,25 @@ final class EntryDelivery {
             if (!waiting.offer(entry)) {
                 throw new IllegalStateException("the delivery queue cannot hold this many entries");
             }
+            queuedIndex = entry.index();
         }
         signal.raise();
+    }
+
+    /** Whether the machine accepts entries that are not durable in the log. */
+    boolean canApplyAhead() {
+        return machine.canApplyAhead();
+    }
+
+    /** The log is durable up to this index. Only the raft lane, before it queues the entries concerned. */
+    void logDurable(long index) {
+        long before = logDurableIndex;
+        if (index > before) {
+            logDurableIndex = index;
+            if (queuedIndex > before) {
+                signal.raise();
+            }
+        }
     }
 
     /**
@@ -154,6 +177,8 @@ final class EntryDelivery {
                 leadingTerm = entry.term();
             }
         }
+        // After the entries were taken, so that those of a fast log never count as ahead of it.
+        machine.onLogDurable(logDurableIndex);
         if (count > 0) {
             applyBatch(bytes);
         }
@@ -171,6 +196,7 @@ final class EntryDelivery {
         if (takeover != null && waiting.isEmpty() && running == null) {
             running = takeover;
             takeover = null;
+            machine.onLogDurable(logDurableIndex);
             beginInstall(running);
         }
         if (running != null && running.installed && becomingDurable.compareAndSet(false, true)) {

@@ -69,6 +69,9 @@ final class LeaderWatch {
                 LOG.warn("this member stepped down as leader: its write-ahead log completed no sync for an"
                         + " election timeout, so another member should take over; check the log's disk, or raise"
                         + " --election-timeout");
+            case SLOWER_THAN_OTHERS ->
+                LOG.warn("this member is transferring leadership: the syncs of its write-ahead log take more than"
+                        + " twice as long as those of the other members; check the log's disk");
             case REMOVED -> LOG.info("this member was removed from the cluster and stepped down as leader");
         }
     }

@@ -169,6 +169,7 @@ public final class RaftConsensus implements Consensus {
                 replay.index(),
                 replay.hardState(),
                 settings.catchUpEntries(),
+                settings.catchUpBytes(),
                 metrics,
                 raftSignal,
                 // On account of a log that forgets nothing is promised.

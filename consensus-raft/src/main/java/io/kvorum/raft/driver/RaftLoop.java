@@ -58,6 +58,7 @@ final class RaftLoop {
     private final PendingReads pendingReads;
     private final SnapshotExchange snapshots;
     private final QuorumClock quorum = new QuorumClock();
+    private final SyncLag syncLag = new SyncLag();
     private final LeaderWatch watch;
     private final LogWatch logWatch;
     private final FollowerWatch followerWatch;
@@ -191,6 +192,7 @@ final class RaftLoop {
         if (pendingReads.mayBegin()) {
             core.readIndex(pendingReads.begin());
         }
+        core.applyAhead(syncLag.update(turnBegan, core.commitIndex(), core.storedIndex()) && delivery.canApplyAhead());
         for (Optional<Ready> ready = takeReady(); ready.isPresent(); ready = takeReady()) {
             quorum.roundsBegan(core, turnBegan);
             carryOut(ready.get());
@@ -206,6 +208,7 @@ final class RaftLoop {
     private Optional<Ready> takeReady() {
         Optional<Ready> ready = core.takeReady(writer.hasRoom(), delivery.room());
         status.publish(core);
+        delivery.logDurable(core.settledIndex());
         return ready;
     }
 

@@ -12,6 +12,7 @@ public record RaftSettings(
         boolean preVote,
         long snapshotCount,
         long catchUpEntries,
+        long catchUpBytes,
         boolean electionTickAdvance,
         long pendingBytesMax) {
     private static final ConfigKey<Long> HEARTBEAT = ConfigKey.number(
@@ -39,6 +40,12 @@ public record RaftSettings(
             "snapshot-catchup-entries",
             5_000,
             "Number of older entries kept in the log so that slow followers can catch up");
+    private static final ConfigKey<Long> CATCH_UP_BYTES = ConfigKey.bytes(
+            "catchup-bytes-max",
+            128L << 20,
+            0,
+            1L << 50,
+            "Size limit for the entries that `--snapshot-catchup-entries` keeps; a follower that is further behind receives a snapshot.");
     private static final ConfigKey<Boolean> TICK_ADVANCE = ConfigKey.bool(
                     "initial-election-tick-advance", true, "Shortens the first election timeout after startup.")
             .withPlainName();
@@ -53,8 +60,8 @@ public record RaftSettings(
                     + " caches applied entries for followers)");
 
     /** Everything that can be set. */
-    public static final List<ConfigKey<?>> KEYS =
-            List.of(HEARTBEAT, ELECTION, PRE_VOTE, SNAPSHOT_COUNT, CATCH_UP, TICK_ADVANCE, PENDING_BYTES_MAX);
+    public static final List<ConfigKey<?>> KEYS = List.of(
+            HEARTBEAT, ELECTION, PRE_VOTE, SNAPSHOT_COUNT, CATCH_UP, CATCH_UP_BYTES, TICK_ADVANCE, PENDING_BYTES_MAX);
 
     /** A number of entries of the log. As in etcd, 0 means the default and the largest numbers are taken. */
     private static ConfigKey<Long> entries(String name, long defaultValue, String doc) {
@@ -74,6 +81,7 @@ public record RaftSettings(
                 config.get(PRE_VOTE),
                 config.get(SNAPSHOT_COUNT),
                 config.get(CATCH_UP),
+                config.get(CATCH_UP_BYTES),
                 config.get(TICK_ADVANCE),
                 config.get(PENDING_BYTES_MAX));
         if (5 * settings.heartbeatMilliseconds > settings.electionMilliseconds) {

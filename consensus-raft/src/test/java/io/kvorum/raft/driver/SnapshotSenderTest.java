@@ -111,7 +111,7 @@ final class SnapshotSenderTest {
     /** Its lane belongs to a simulation that never runs, so it needs no log. */
     private static LogWriter idleWriter() {
         SimulatedRuntime idle = new SimulatedRuntime(new Simulation(1), "idle", Path.of("/idle"));
-        return new LogWriter(idle, idle.lane("wal", 1), null, new LogIndex(), null, 0, null, () -> {}, () -> {});
+        return new LogWriter(idle, idle.lane("wal", 1), null, new LogIndex(), null, 0, 0, null, () -> {}, () -> {});
     }
 
     private static final class Source implements SnapshotSource {

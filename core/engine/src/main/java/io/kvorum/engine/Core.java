@@ -32,6 +32,7 @@ import io.kvorum.state.part.ReplicatedPart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** What the components and services of one member share: the state, who leads, who calls, and the way into the log. */
 final class Core {
@@ -60,7 +61,8 @@ final class Core {
             StorageBackend storage,
             PeerTransport peers,
             List<ReplicatedPart> further,
-            Optional<CheckpointFiles> checkpoint) {
+            Optional<CheckpointFiles> checkpoint,
+            LongSupplier usableDiskBytes) {
         this.config = config;
         this.self = config.member().id();
         this.runtime = runtime;
@@ -100,7 +102,12 @@ final class Core {
                 runtime,
                 state.storage(),
                 proposals,
-                () -> state.cluster().view().alarms());
+                () -> state.cluster().view().alarms(),
+                usableDiskBytes,
+                () -> state.cluster().view().members().stream()
+                                .filter(member -> !member.getIsLearner())
+                                .count()
+                        <= 1);
         this.readLanes = new ReadLanes(runtime);
     }
 

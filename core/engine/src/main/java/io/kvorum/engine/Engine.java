@@ -45,6 +45,7 @@ import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
+import io.kvorum.state.deferred.DeferringStorage;
 import io.kvorum.state.part.ReplicatedPart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +116,14 @@ public final class Engine {
             PeerTransport peers,
             List<ReplicatedPart> further,
             Optional<Checkpointing> checkpointing) {
-        core = new Core(config, runtime, storage, peers, further, checkpointing.map(Checkpointing::files));
+        core = new Core(
+                config,
+                runtime,
+                storage,
+                peers,
+                further,
+                checkpointing.map(Checkpointing::files),
+                loading.usableBytes());
         this.peers = peers;
         ReplicatedState state = core.state;
         ClusterState cluster = state.cluster();
@@ -181,6 +189,15 @@ public final class Engine {
     /** Names one who hears of the members now and whenever they change; on the apply lane. Once, before {@link #start}. */
     public void onMembership(Consumer<Membership> listener) {
         membership.tell(listener);
+    }
+
+    /**
+     * Lets consensus deliver entries before this member's log has synced them. At most once, before {@link #start}.
+     *
+     * @param storage the constructor's storage, or one that it decorates
+     */
+    public void allowApplyingAhead(DeferringStorage storage) {
+        applier.allowApplyingAhead(storage);
     }
 
     /**

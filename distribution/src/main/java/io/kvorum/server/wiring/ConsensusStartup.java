@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Starts consensus and the engine, and registers their shutdown order. Shared by a serving member and a restore. */
 final class ConsensusStartup {
+    private static final long FLUSH_LIMIT_SECONDS = 10;
+
     private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(7);
     private static final Duration STORAGE_CLOSE_LIMIT = Duration.ofSeconds(30);
 
@@ -82,10 +84,14 @@ final class ConsensusStartup {
         }
     }
 
-    /** Flushed entries need not be replayed at the next start. */
+    /** Flushed entries need not be replayed at the next start. On a full disk the flush waits, until closing cancels it. */
     private static void flushAndClose(StorageBackend storage) {
         try (storage) {
-            storage.flush().toCompletableFuture().join();
+            storage.flush()
+                    .toCompletableFuture()
+                    .copy()
+                    .completeOnTimeout(null, FLUSH_LIMIT_SECONDS, TimeUnit.SECONDS)
+                    .join();
         }
     }
 }

@@ -29,6 +29,7 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.state.deferred.DeferringStorage;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +40,8 @@ import java.util.Optional;
  * <p>Other modules provide the runtime, the data directory and the member's {@link Birth}.
  */
 final class MemberModule extends AbstractModule {
+    private static final long APPLIED_AHEAD_BYTES_MAX = 64L << 20;
+
     private final Configuration configuration;
     private final OpenResources resources;
 
@@ -99,14 +102,17 @@ final class MemberModule extends AbstractModule {
         Optional<Checkpointing> checkpointing = interval > 0 && storage.limits().durable()
                 ? Optional.of(new Checkpointing(directory.checkpoint(), interval))
                 : Optional.empty();
+        DeferringStorage deferring = new DeferringStorage(
+                storage, Math.min(APPLIED_AHEAD_BYTES_MAX, Runtime.getRuntime().maxMemory() / 32));
         Engine engine = new Engine(
                 EngineSettings.of(configuration, identity),
                 runtime,
-                storage,
+                deferring,
                 SnapshotSpace.open(directory),
                 peers,
                 List.of(),
                 checkpointing);
+        engine.allowApplyingAhead(deferring);
         DroppedMembers dropped = new DroppedMembers(identity.memberId(), id -> runtime.removeMetrics(id.toString()));
         // An algorithm that does not know the transport leaves it to the engine to tell it the members.
         engine.onMembership(

@@ -34,7 +34,7 @@ public final class ServerProcess implements AutoCloseable {
     private String endpoint;
 
     private ServerProcess(List<String> launcher, Path directory, List<String> flags) {
-        this.launcher = launcher;
+        this.launcher = new ArrayList<>(launcher);
         this.directory = directory;
         this.flags = List.copyOf(flags);
         this.log = directory.resolve("server.log");
@@ -56,6 +56,12 @@ public final class ServerProcess implements AutoCloseable {
     /** The same, by the launcher of an unpacked server in {@code home}. */
     public static ServerProcess packagedIn(Path home, Path directory, String... flags) {
         return new ServerProcess(List.of(home.resolve("bin/kvorum").toString()), directory, List.of(flags));
+    }
+
+    /** Limits its open files from its next start on. */
+    public ServerProcess openFilesMax(int limit) {
+        launcher.addAll(0, List.of("sh", "-c", "ulimit -n " + limit + " && exec \"$@\"", "sh"));
+        return this;
     }
 
     /** Gives it a variable of the environment from its next start on. */

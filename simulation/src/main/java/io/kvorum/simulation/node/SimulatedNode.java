@@ -36,6 +36,7 @@ import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
+import io.kvorum.state.deferred.DeferringStorage;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.tck.sim.SimulatedCrash;
@@ -57,6 +58,7 @@ import java.util.stream.Stream;
 /** One member over all its lives: its disk stays, everything else is new after each start. */
 public final class SimulatedNode {
     public static final long CLUSTER_ID = 0xc1;
+    private static final String LOG_LANE = "wal";
     private static final int REQUEST_BYTES_MAX = 64 * 1024;
 
     /** Some dozen writes, so that most restarts read a checkpoint. */
@@ -64,6 +66,9 @@ public final class SimulatedNode {
 
     /** A few seconds of entries, so that a failing exporter sometimes falls behind. */
     private static final int EXPORT_HISTORY_BYTES = 128 * 1024;
+
+    /** About a second of entries, so that the slowest disks reach it. */
+    private static final int APPLIED_AHEAD_BYTES = 64 * 1024;
 
     private static final Authentication AUTHENTICATION =
             new Authentication(new QuickHash(), 4, Authentication.DEFAULT.tokens(), false);
@@ -85,6 +90,7 @@ public final class SimulatedNode {
     private int disks;
     private double clockRate;
     private Duration wallSkew = Duration.ZERO;
+    private Duration syncTime = Duration.ZERO;
     private SimulatedRuntime runtime;
     private Engine engine;
     private Services services;
@@ -292,6 +298,14 @@ public final class SimulatedNode {
         }
     }
 
+    /** Sets how long each sync of the log takes; lasts over its lives. */
+    public void setSyncTime(Duration time) {
+        syncTime = time;
+        if (isAlive()) {
+            runtime.setLaneDelay(LOG_LANE, time);
+        }
+    }
+
     /** Sets the speed of this node's clock; lasts over its lives. */
     public void setClockRate(double rate) {
         clockRate = rate * parts.clockRate();
@@ -314,6 +328,7 @@ public final class SimulatedNode {
         runtime = new SimulatedRuntime(simulation, id + "." + lives, directory);
         runtime.setClockRate(clockRate);
         runtime.setWallSkew(wallSkew);
+        runtime.setLaneDelay(LOG_LANE, syncTime);
         runtime.onHalt(halt -> {
             watch.halted(id, halt.reason(), halt.cause());
             end();
@@ -334,8 +349,10 @@ public final class SimulatedNode {
 
     private void startParts(Bootstrap bootstrap) {
         StorageFactory storageFactory = parts.storage().apply(disk);
-        storage = watch.watch(
-                id, storageFactory.create(Config.defaults(storageFactory.configKeys()), new NodeStorageContext()));
+        DeferringStorage deferring = new DeferringStorage(
+                storageFactory.create(Config.defaults(storageFactory.configKeys()), new NodeStorageContext()),
+                APPLIED_AHEAD_BYTES);
+        storage = watch.watch(id, deferring);
         WalFactory walFactory = parts.wal().apply(disk);
         WalOpener wal =
                 watch.watch(id, walFactory.create(Config.defaults(walFactory.configKeys()), new NodeWalContext()));
@@ -353,6 +370,7 @@ public final class SimulatedNode {
                 peers,
                 List.of(),
                 Optional.of(new Checkpointing(checkpoint, CHECKPOINT_BYTES)));
+        engine.allowApplyingAhead(deferring);
         consensus = watch.watch(
                 id,
                 consensusFactory.create(

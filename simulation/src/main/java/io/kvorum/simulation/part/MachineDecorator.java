@@ -42,6 +42,16 @@ public class MachineDecorator implements ReplicatedStateMachine {
     }
 
     @Override
+    public boolean canApplyAhead() {
+        return machine.canApplyAhead();
+    }
+
+    @Override
+    public void onLogDurable(long index) {
+        machine.onLogDurable(index);
+    }
+
+    @Override
     public CompletionStage<Long> makeDurable() {
         return machine.makeDurable();
     }

@@ -4,6 +4,6 @@ package io.kvorum.spi.consensus;
 public enum ProposalKind {
     /** A client: refused when the log runs out of space or too much waits. */
     CLIENT,
-    /** The node itself (lease expiry, member attributes): accepted as long as the log can take anything. */
+    /** The node itself (lease expiry, member attributes), or a request that frees space: accepted as long as the log can take anything. */
     INTERNAL
 }

@@ -28,6 +28,22 @@ public interface ReplicatedStateMachine {
     void apply(List<CommittedEntry> entries);
 
     /**
+     * Whether {@link #apply} currently accepts committed entries that are not yet durable in this member's log. An algorithm may use
+     * that to hide a slow disk from clients, if it also calls {@link #onLogDurable}. False while the machine holds as many such entries
+     * as its memory allows. Any thread; never blocks.
+     */
+    default boolean canApplyAhead() {
+        return false;
+    }
+
+    /**
+     * Reports that this member's log is durable up to {@code index}. The machine keeps the effects of later entries in memory until a
+     * further call covers them, and {@link #makeDurable()} waits for that. Before the first call, every applied entry counts as durable.
+     * All applied entries must be covered before a snapshot is installed.
+     */
+    default void onLogDurable(long index) {}
+
+    /**
      * Whether another member can have proposed this command. An algorithm asks before it takes over what others pass on to a
      * leader (CON-11): what is committed has to be applied by all, and who cannot do that ends. Any thread; never blocks.
      *

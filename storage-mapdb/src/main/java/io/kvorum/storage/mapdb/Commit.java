@@ -1,6 +1,7 @@
 package io.kvorum.storage.mapdb;
 
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.page.FrozenPages;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.value.ValueFile;
@@ -8,11 +9,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 /** A commit on its way: done by the flush lane, or by whoever cannot wait for the lane. */
 public final class Commit implements Runnable {
     private final Generation generation;
+    private final FreeSpace space;
     private final List<ValueFile> obsolete;
     private final FrozenPages frozen;
     private final UnaryOperator<StorageException> onFailure;
@@ -25,8 +28,9 @@ public final class Commit implements Runnable {
      * @param generation the store
      * @param onFailure makes the instance unusable and returns what everybody is told
      */
-    Commit(Generation generation, UnaryOperator<StorageException> onFailure) {
+    Commit(Generation generation, FreeSpace space, UnaryOperator<StorageException> onFailure) {
         this.generation = generation;
+        this.space = space;
         this.obsolete = generation.prepareValues();
         this.frozen = generation.freeze();
         this.onFailure = onFailure;
@@ -43,7 +47,7 @@ public final class Commit implements Runnable {
         }
         try {
             generation.values().sync();
-            generation.commit(frozen);
+            generation.commit(frozen, space);
             generation.values().retire(obsolete);
         } catch (IOException | RuntimeException | Error failed) {
             stage.completeExceptionally(onFailure.apply(Damage.ofFile("a commit failed", failed)));
@@ -56,5 +60,13 @@ public final class Commit implements Runnable {
     void finish() {
         run();
         stage.handle((done, failed) -> null).join();
+    }
+
+    /** Waits for the flush lane to complete it, unless that waits for disk space or takes a second. Returns whether it is done. */
+    boolean awaitBriefly() {
+        for (int i = 0; i < 1_000 && !stage.isDone() && !space.isAwaited(); i++) {
+            LockSupport.parkNanos(1_000_000);
+        }
+        return stage.isDone();
     }
 }

@@ -5,6 +5,7 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.disk.UntouchedSpace;
@@ -203,6 +204,11 @@ final class Generation {
         pages.commit(frozen);
     }
 
+    /** The flush lane's, for the store that is in use. */
+    void commit(FrozenPages frozen, FreeSpace space) throws IOException {
+        pages.commit(frozen, space);
+    }
+
     /** Writes out what is in memory, while the store is being made. */
     void spill() throws IOException {
         pages.commit(volume.freeze(leaked));
@@ -250,6 +256,11 @@ final class Generation {
 
     long inUseBytes() {
         return Math.max(0, touchedBytes() - store.getFreeSize() - leaked) + values.liveValueBytes();
+    }
+
+    /** About what a rebuild writes: the live rows of the trees, and the values that it moves into them. */
+    long rebuiltBytes(boolean sharesValues) {
+        return inUseBytes() - (sharesValues ? values.liveValueBytes() : 0);
     }
 
     private long touchedBytes() {

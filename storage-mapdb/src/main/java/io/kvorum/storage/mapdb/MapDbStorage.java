@@ -17,6 +17,8 @@ import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.storage.mapdb.disk.DiskFullException;
+import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.page.PageStore;
@@ -26,6 +28,7 @@ import io.kvorum.storage.mapdb.value.ValueCatalog;
 import io.kvorum.storage.mapdb.value.ValueFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,7 +48,11 @@ final class MapDbStorage implements StorageBackend {
     /** What MapDB can put together from the parts of a record, with distance. */
     static final long VALUE_BYTES_MAX = 256L << 20;
 
+    /** The free space is looked up whenever the uncommitted pages have grown by this much. */
+    private static final long SPACE_CHECK_BYTES = 1 << 20;
+
     private final StoreFiles files;
+    private final FreeSpace space;
     private final StorageSettings settings;
     private final Generations generations;
     private final StorageContext context;
@@ -64,6 +71,9 @@ final class MapDbStorage implements StorageBackend {
     /** Guarded by the writer's lock: the commit on its way or the last one; null at first. */
     private Commit commit;
 
+    /** Guarded by the writer's lock. */
+    private long nextSpaceCheck = SPACE_CHECK_BYTES;
+
     /** Guarded by the writer's lock: null unless a rebuild runs. */
     private ChangedKeys changedKeys;
 
@@ -74,6 +84,7 @@ final class MapDbStorage implements StorageBackend {
             StorageContext context,
             boolean isView) {
         this.files = files;
+        this.space = new FreeSpace(files, context.directory());
         this.settings = settings;
         this.generations = generations;
         this.context = context;
@@ -179,6 +190,10 @@ final class MapDbStorage implements StorageBackend {
                 files, directory, settings, context.runtime().secureRandom().nextLong(), values, this::onDamage);
     }
 
+    FreeSpace space() {
+        return space;
+    }
+
     StoreFiles files() {
         return files;
     }
@@ -192,12 +207,22 @@ final class MapDbStorage implements StorageBackend {
             if (changedKeys != null) {
                 changedKeys.add(batch);
             }
-            if (generation.uncommittedBytes() > settings.uncommittedBytesMax()) {
+            if (generation.uncommittedBytes() > settings.uncommittedBytesMax() || outgrowsDisk(generation)) {
                 startCommit(generation);
             }
         } finally {
             writer.unlock();
         }
+    }
+
+    /** A commit writes each page twice, and two commits overlap, so one may take a quarter of the free space. */
+    private boolean outgrowsDisk(Generation generation) {
+        long uncommitted = generation.uncommittedBytes();
+        if (uncommitted < nextSpaceCheck) {
+            return false;
+        }
+        nextSpaceCheck = uncommitted + SPACE_CHECK_BYTES;
+        return nextSpaceCheck > space.bytes() / 4 && (commit == null || commit.awaitBriefly());
     }
 
     private void applyTo(Generation generation, WriteBatch batch) {
@@ -212,7 +237,7 @@ final class MapDbStorage implements StorageBackend {
                 }
                 Bytes key = batch.key(i);
                 Bytes value = batch.value(i);
-                Bytes previous = value == null ? tree.delete(key) : tree.put(key, values.store(keyspace, key, value));
+                Bytes previous = value == null ? tree.delete(key) : tree.put(key, stored(values, keyspace, key, value));
                 values.release(previous);
                 if (value == null && previous != null) {
                     generation.noteDeleted(keyspace);
@@ -226,11 +251,27 @@ final class MapDbStorage implements StorageBackend {
         }
     }
 
+    /** On a full disk, a large value goes into the tree, whose commit can wait for space. */
+    private static Bytes stored(ValueFiles values, Keyspace keyspace, Bytes key, Bytes value) throws IOException {
+        try {
+            return values.store(keyspace, key, value);
+        } catch (DiskFullException full) {
+            return value;
+        }
+    }
+
     @Override
     public CompletionStage<Void> flush() {
         writer.lock();
         try {
-            return startCommit(usable()).stage();
+            Generation generation = usable();
+            if (commit != null && !commit.stage().isDone() && space.isLow()) {
+                // That commit may wait for space, which must not block the writer.
+                return commit.stage()
+                        .thenComposeAsync(
+                                done -> flush(), task -> context.runtime().schedule(flushLane, Duration.ZERO, task));
+            }
+            return startCommit(generation).stage();
         } finally {
             writer.unlock();
         }
@@ -238,7 +279,8 @@ final class MapDbStorage implements StorageBackend {
 
     private Commit startCommit(Generation generation) {
         endCommit();
-        commit = new Commit(generation, this::fail);
+        nextSpaceCheck = SPACE_CHECK_BYTES;
+        commit = new Commit(generation, space, this::fail);
         if (!flushLane.offer(commit)) {
             commit.run();
         }
@@ -566,6 +608,7 @@ final class MapDbStorage implements StorageBackend {
 
     @Override
     public void close() {
+        space.close();
         scrub.close();
         collector.close();
         Rebuild running = rebuild.get();

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 final class Rebuild implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
     private static final int ROUNDS_MAX = 8;
+    private static final int ROWS_PER_SPACE_CHECK = 1_024;
 
     /** Few enough for the writer to wait for: some ten milliseconds. */
     private static final int LAST_ROUND_KEYS = 2_000;
@@ -71,6 +72,7 @@ final class Rebuild implements Runnable {
         if (sharesValues) {
             collector.defragment(this::requireWanted);
         }
+        storage.space().require(storage.usable().rebuiltBytes(sharesValues));
         try (MapDbSnapshot snapshot = storage.beginRebuild()) {
             List<Keyspace> keyspaces = storage.usable().keyspaces();
             next = sharesValues ? storage.newGeneration(storage.usable().values()) : storage.newGeneration();
@@ -107,8 +109,11 @@ final class Rebuild implements Runnable {
         try (RowCursor rows = sharesValues
                 ? snapshot.scanStored(keyspace, KeyRange.ALL, false, Integer.MAX_VALUE, () -> {})
                 : snapshot.scan(keyspace, KeyRange.ALL, false, Integer.MAX_VALUE)) {
-            while (rows.next()) {
+            for (long count = 1; rows.next(); count++) {
                 requireWanted();
+                if (count % ROWS_PER_SPACE_CHECK == 0) {
+                    storage.space().require(0);
+                }
                 load.storedRow(keyspace, rows.key(), rows.value());
             }
         }

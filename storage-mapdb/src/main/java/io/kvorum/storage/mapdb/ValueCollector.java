@@ -75,6 +75,10 @@ final class ValueCollector {
             return;
         }
         try {
+            if (storage.space().isLow()) {
+                // Files without live records go first: relocation may need their space.
+                reclaim(true);
+            }
             if (relocateEmptiest()) {
                 reclaim(false);
                 runtime.schedule(lane, Duration.ZERO, this::run);
@@ -149,6 +153,7 @@ final class ValueCollector {
     }
 
     private void relocate(Reading reading, ValueFile file) throws IOException {
+        storage.space().require(file.liveBytes());
         List<Candidate> batch = new ArrayList<>();
         long batchBytes = 0;
         for (long position = 0; position < file.bytes() && !closed; ) {
@@ -169,6 +174,7 @@ final class ValueCollector {
 
     private void move(Reading reading, ValueFile file, List<Candidate> batch) throws IOException {
         Generation generation = reading.generation();
+        storage.space().require(BATCH_BYTES);
         storage.write(generation, () -> {
             for (Candidate candidate : batch) {
                 if (isLive(reading, file, candidate)) {

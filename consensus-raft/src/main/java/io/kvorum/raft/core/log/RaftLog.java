@@ -1,13 +1,15 @@
 package io.kvorum.raft.core.log;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The log as the core sees it: terms of all entries, the entries themselves as far as they are in memory.
  *
- * <p>Always {@code base <= handed <= commit <= last} and {@code handed <= stored <= last}, where {@code handed} is what
- * was given out for applying. Only handed entries may leave memory, and then the durable log still has them.
+ * <p>Always {@code base <= handed <= commit <= last} and {@code stored <= last}, where {@code handed} is what was given out
+ * for applying. It exceeds {@code stored} only as far as {@link #setLeadMax} allows. Only entries that are both handed and stored
+ * may leave memory.
  */
 public final class RaftLog {
     private final TermRuns terms;
@@ -20,6 +22,10 @@ public final class RaftLog {
     private long handed;
     private long nextToStore;
     private long pendingBytes;
+    private long leadBytesMax;
+
+    /** Size of the entries that are handed out, but not stored. */
+    private long leadBytes;
 
     public RaftLog(RecoveredState recovered) {
         terms = recovered.termRuns();
@@ -159,6 +165,7 @@ public final class RaftLog {
         handed = index;
         nextToStore = index + 1;
         pendingBytes = 0;
+        leadBytes = 0;
     }
 
     public void commitTo(long index) {
@@ -188,27 +195,52 @@ public final class RaftLog {
         return entries;
     }
 
-    public boolean hasCommitted(long below) {
-        return handed < deliverable(below);
-    }
-
-    private long deliverable(long below) {
-        return Math.min(Math.min(commit, stored()), below - 1);
-    }
-
-    /** Entries below a limit that are committed and durable here and were not handed out yet. */
-    public List<LogEntry> takeCommitted(int entriesMax, long below) {
-        List<LogEntry> entries = window.slice(handed + 1, deliverable(below), Long.MAX_VALUE, entriesMax);
-        for (LogEntry entry : entries) {
-            pendingBytes -= entry.bytes();
+    /** Every batch up to this sequence is durable. */
+    public void onStored(long sequence) {
+        long before = stored();
+        pipeline.stored(sequence);
+        for (long index = before + 1; index <= Math.min(stored(), handed); index++) {
+            leadBytes -= window.get(index).bytes();
         }
-        handed += entries.size();
+    }
+
+    /** Committed entries are handed out before they are stored, until they add up to this size; 0 turns that off. */
+    public void setLeadMax(long bytes) {
+        leadBytesMax = bytes;
+    }
+
+    public boolean hasCommitted(long below) {
+        return isDeliverable(handed + 1, below);
+    }
+
+    /** A membership change waits for the log, because applying it has effects outside the storage. */
+    private boolean isDeliverable(long index, long below) {
+        return index <= commit
+                && index < below
+                && (index <= stored()
+                        || leadBytes < leadBytesMax && window.get(index).kind() != LogEntry.Kind.MEMBERSHIP);
+    }
+
+    /** Entries below a limit that may be applied and were not handed out yet. */
+    public List<LogEntry> takeCommitted(int entriesMax, long below) {
+        List<LogEntry> entries = new ArrayList<>((int) Math.min(entriesMax, commit - handed));
+        while (entries.size() < entriesMax && isDeliverable(handed + 1, below)) {
+            LogEntry entry = window.get(++handed);
+            pendingBytes -= entry.bytes();
+            leadBytes += handed > stored() ? entry.bytes() : 0;
+            entries.add(entry);
+        }
         return entries;
     }
 
-    /** Gives memory back, keeping handed entries only within {@code cacheBytesMax}. */
+    /** The last entry that is both handed out and stored. It never decreases. */
+    public long settled() {
+        return Math.min(handed, stored());
+    }
+
+    /** Gives memory back, keeping settled entries only within {@code cacheBytesMax}. */
     public void evict(long cacheBytesMax) {
-        while (window.first() <= handed && window.bytes() > cacheBytesMax + pendingBytes) {
+        while (window.first() <= settled() && window.bytes() > cacheBytesMax + pendingBytes) {
             window.evictFirst();
         }
     }

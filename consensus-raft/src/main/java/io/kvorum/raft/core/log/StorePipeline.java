@@ -38,7 +38,7 @@ public final class StorePipeline {
         return lastSequence;
     }
 
-    public void stored(long sequence) {
+    void stored(long sequence) {
         if (sequence > lastSequence) {
             throw new IllegalStateException("batch " + sequence + " was never issued; the last one is " + lastSequence);
         }

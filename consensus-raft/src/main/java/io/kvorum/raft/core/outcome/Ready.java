@@ -23,7 +23,8 @@ import java.util.Optional;
  *       its term was durable, the member could ask for the same term again with a shorter log and use the old answers.
  *   <li>{@code RaftCore.stored} is called once everything up to a sequence is durable, never before. If storing fails
  *       the node stops; nothing is repeated.
- *   <li>{@link #committed()} may be applied at once; each entry is committed and is durable here.
+ *   <li>{@link #committed()} may be applied at once; each entry is committed. It is also durable here, unless
+ *       {@code RaftCore.applyAhead} was set: the effects of entries above {@code RaftCore.settledIndex} must stay in memory.
  * </ol>
  *
  * @param sequence number of the part to store; 0 when there is nothing to store

@@ -89,7 +89,7 @@ public final class LogReplay implements RecordVisitor {
                             + (index.baseIndex() + 1) + " to " + index.lastIndex(),
                     null);
         }
-        index.put(entryIndex, term, lsn);
+        index.put(entryIndex, term, lsn, payload.remaining() - LogRecords.ENTRY_HEADER_BYTES);
         while (!entries.isEmpty() && entries.get(entries.size() - 1).index() >= entryIndex) {
             entries.remove(entries.size() - 1);
         }

@@ -34,6 +34,7 @@ public final class LogWriter {
     private final WriteAheadLog log;
     private final LogIndex index;
     private final long catchUpEntries;
+    private final long catchUpBytes;
     private final RaftMetrics metrics;
     private final Signal signal;
     private final Signal raft;
@@ -68,6 +69,7 @@ public final class LogWriter {
             LogIndex index,
             HardState hardState,
             long catchUpEntries,
+            long catchUpBytes,
             RaftMetrics metrics,
             Signal raft,
             Runnable beforeFirstPromise) {
@@ -77,6 +79,7 @@ public final class LogWriter {
         this.index = index;
         this.hardState = hardState;
         this.catchUpEntries = catchUpEntries;
+        this.catchUpBytes = catchUpBytes;
         this.metrics = metrics;
         this.raft = raft;
         this.beforeFirstPromise = beforeFirstPromise;
@@ -216,7 +219,7 @@ public final class LogWriter {
                 appendCommit(Math.min(commit, entry.index() - 1));
             }
             long lsn = append(LogRecords.ENTRY, LogRecords.encodeHeader(entry), entry.payload());
-            index.put(entry.index(), entry.term(), lsn);
+            index.put(entry.index(), entry.term(), lsn, entry.payload().length());
             batchPosition++;
         }
         appendCommit(commit);
@@ -292,7 +295,9 @@ public final class LogWriter {
             overruledBefore = 0;
             releasedIndex = index.baseIndex();
         }
-        long target = Math.min(Math.min(machineDurable - catchUpEntries, heldFrom), index.lastIndex());
+        long durable = machineDurable;
+        long unneeded = Math.max(durable - catchUpEntries, index.lowestWithin(durable, catchUpBytes));
+        long target = Math.min(Math.min(unneeded, heldFrom), index.lastIndex());
         if (target <= index.baseIndex()) {
             return;
         }

@@ -105,6 +105,27 @@ final class LogWriterTest {
         assertThat(writer.durableSequence()).isZero();
     }
 
+    @Test
+    void theEntriesKeptForFollowersAreLimitedInBytes() {
+        disk = new SimulatedDisk(simulation.random("disk"));
+        LogWriter writer = writer(newLife(), new LogReplay(AppliedState.NONE), () -> {});
+        writer.store(new StoreBatch(1, state(1, 1), entries(1, 1, 60), Optional.empty()));
+        writer.store(new StoreBatch(2, state(2, 100), entries(2, 41, 100), Optional.empty()));
+        simulation.settle();
+
+        writer.machineIsDurable(10);
+        simulation.settle();
+        assertThat(writer.releasedIndex()).isZero();
+
+        writer.machineIsDurable(45);
+        simulation.settle();
+        assertThat(writer.releasedIndex()).isEqualTo(35);
+
+        writer.machineIsDurable(100);
+        simulation.settle();
+        assertThat(writer.releasedIndex()).isEqualTo(90);
+    }
+
     private static HardState state(long term, long commit) {
         return new HardState(term, Optional.of(new MemberId(7)), commit);
     }
@@ -150,7 +171,8 @@ final class LogWriterTest {
                 open(runtime, empty),
                 empty.index(),
                 empty.hardState(),
-                0,
+                5_000,
+                10,
                 new RaftMetrics(runtime.metrics(), new RaftStatus()),
                 runtime.lane("raft", 16).signal(() -> {}),
                 beforeFirstPromise);

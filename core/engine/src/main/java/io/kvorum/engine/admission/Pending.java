@@ -137,4 +137,8 @@ public final class Pending<Q extends MessageLite, A> {
         refuse(reason);
         finish();
     }
+
+    Operation<Q, A> operation() {
+        return operation;
+    }
 }

@@ -22,6 +22,7 @@ import io.kvorum.state.access.Caller;
 import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
+import io.kvorum.state.command.Operations;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -182,7 +183,7 @@ public final class Proposals implements Component {
             pending.fail(new KvorumException(ErrorCode.STOPPED));
             return;
         }
-        hand(id, command);
+        hand(id, command, operation);
     }
 
     private static KvorumException retryIdTooLong() {
@@ -197,8 +198,15 @@ public final class Proposals implements Component {
         return command.length() <= SMALL_COMMAND_BYTES || pending.hold(runtime.clientMemory(), command.length());
     }
 
-    private void hand(long id, Bytes command) {
-        consensus.propose(command, ProposalKind.CLIENT, failure -> fail(id, command, failure));
+    /** Requests that free space, or report its lack, may use the rest of a nearly full log. */
+    private void hand(long id, Bytes command, Operation<?, ?> operation) {
+        boolean freesSpace = operation == Operations.COMPACT
+                || operation == Operations.DELETE_RANGE
+                || operation == Operations.ALARM;
+        consensus.propose(
+                command,
+                freesSpace ? ProposalKind.INTERNAL : ProposalKind.CLIENT,
+                failure -> fail(id, command, failure));
     }
 
     /** Once somebody leads, what waited for that is proposed. */
@@ -300,7 +308,7 @@ public final class Proposals implements Component {
             Pending<?, ?> pending = next == null ? null : table.peek(next.id);
             if (pending != null) {
                 pending.setParked(false);
-                hand(next.id, next.command);
+                hand(next.id, next.command, pending.operation());
             }
         }
     }

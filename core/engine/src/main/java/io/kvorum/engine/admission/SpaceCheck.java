@@ -4,6 +4,8 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
@@ -16,17 +18,29 @@ import io.kvorum.state.access.Caller;
 import io.kvorum.state.command.Operations;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Whether the rows have room under the quota (R306). Their size is looked up a few times a second and what was written
  * since is added, so that asking costs nothing. It may change a reply and raise an alarm, never an effect.
  *
+ * <p>It also keeps a reserve on the storage's disk for deletions and compactions. That concerns one member, and the alarm would stop
+ * the writes of all, so only a sole voter raises it; any other member rejects its own clients' writes until it has space again.
+ *
  * <p>Who is refused hears of it when the alarm is active, so that whoever then asks for the member's health learns why.
  */
 public final class SpaceCheck {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
+
+    /** More than the default log needs for its next segment, so that on a shared disk the log still takes deletions. */
+    private static final long DISK_RESERVE_BYTES = 64L << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceCheck.class);
 
     private final EngineConfig config;
     private final NodeRuntime runtime;
@@ -34,6 +48,9 @@ public final class SpaceCheck {
     private final Proposals proposals;
     private final AlarmMember alarm;
     private final Supplier<List<AlarmMember>> activeAlarms;
+    private final LongSupplier usableDiskBytes;
+    private final BooleanSupplier isSoleVoter;
+    private volatile long usable = Long.MAX_VALUE;
     private volatile long sampled;
     private volatile long writtenSince;
 
@@ -43,7 +60,9 @@ public final class SpaceCheck {
             NodeRuntime runtime,
             StorageBackend backend,
             Proposals proposals,
-            Supplier<List<AlarmMember>> activeAlarms) {
+            Supplier<List<AlarmMember>> activeAlarms,
+            LongSupplier usableDiskBytes,
+            BooleanSupplier isSoleVoter) {
         this.config = config;
         this.runtime = runtime;
         this.backend = backend;
@@ -53,6 +72,13 @@ public final class SpaceCheck {
                 .setAlarm(AlarmType.NOSPACE)
                 .build();
         this.activeAlarms = activeAlarms;
+        this.usableDiskBytes = backend.limits().durable() ? usableDiskBytes : () -> Long.MAX_VALUE;
+        this.isSoleVoter = isSoleVoter;
+        runtime.metrics()
+                .gauge(
+                        "kvorum_storage_lacks_space",
+                        "1 while writes are rejected because the storage's disk is nearly full.",
+                        () -> usable < DISK_RESERVE_BYTES ? 1 : 0);
         this.sampled = backend.stats().inUse();
     }
 
@@ -69,7 +95,19 @@ public final class SpaceCheck {
     /** Looks the size up at once: other rows may have taken the place of all. Apply lane. */
     public void measure() {
         sampled = backend.stats().inUse();
+        measureDisk();
         writtenSince = 0;
+    }
+
+    private void measureDisk() {
+        boolean lacked = usable < DISK_RESERVE_BYTES;
+        usable = usableDiskBytes.getAsLong();
+        if (usable < DISK_RESERVE_BYTES && !lacked) {
+            LOG.warn(
+                    "the storage's disk has less than 64 MiB free, so this member rejects writes other than deletions and compactions; free space on that disk");
+        } else if (usable >= DISK_RESERVE_BYTES && lacked) {
+            LOG.info("the storage's disk has enough free space again");
+        }
     }
 
     /**
@@ -81,7 +119,27 @@ public final class SpaceCheck {
             refuse(context, reply::fail);
             return false;
         }
-        return true;
+        return cost == 0 || usable - writtenSince >= DISK_RESERVE_BYTES || admitsOnFullDisk(context, reply);
+    }
+
+    private boolean admitsOnFullDisk(RequestContext context, Reply<?> reply) {
+        boolean mayBeDone = context.retryId().isPresent();
+        if (!isSoleVoter.getAsBoolean()) {
+            reply.fail(
+                    mayBeDone
+                            ? KvorumException.withText(
+                                    StatusCode.UNAVAILABLE,
+                                    "the disk of this member is nearly full",
+                                    Retry.UNKNOWN_OUTCOME)
+                            : new KvorumException(ErrorCode.NO_SPACE));
+            return false;
+        }
+        if (mayBeDone) {
+            warn(context);
+        } else {
+            refuse(context, reply::fail);
+        }
+        return mayBeDone;
     }
 
     /** Whether a request of this cost does not fit any more; one that costs nothing always fits. Any thread. */

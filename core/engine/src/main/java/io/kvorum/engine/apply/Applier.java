@@ -30,6 +30,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.state.EntryObserver;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.command.Command;
+import io.kvorum.state.deferred.DeferringStorage;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Outcome;
@@ -63,6 +64,10 @@ public final class Applier implements ReplicatedStateMachine {
     private final Callers callers = new Callers();
     private final List<Bytes> membershipContexts = new ArrayList<>();
     private Component components = new Component() {};
+
+    /** Null if entries must be durable in the log before they are applied. */
+    private volatile DeferringStorage deferred;
+
     private BiConsumer<CommittedEntry, List<RevisionChanges>> entryListener = (entry, changes) -> {};
 
     public Applier(
@@ -95,6 +100,7 @@ public final class Applier implements ReplicatedStateMachine {
                 state.keys(),
                 readLanes,
                 durability,
+                () -> deferred != null && deferred.isFull(),
                 () -> components.onCompacted());
         this.hashes = new EntryHashes(lane, state, readLanes);
         this.slowLane = runtime.lane("snapshot", 16, LaneKind.BACKGROUND);
@@ -109,6 +115,16 @@ public final class Applier implements ReplicatedStateMachine {
     /** Makes what writes checkpoints of the key index. Once. */
     public Component checkpoints(Checkpointing settings) {
         return new CheckpointRunner(settings, runtime, lane, slowLane, state, durability);
+    }
+
+    /** See {@link io.kvorum.engine.Engine#allowApplyingAhead}. */
+    public void allowApplyingAhead(DeferringStorage storage) {
+        deferred = storage;
+        runtime.metrics()
+                .gauge(
+                        "kvorum_applied_ahead_bytes",
+                        "Memory of the rows that are applied, but wait for a sync of this member's write-ahead log.",
+                        storage::bytes);
     }
 
     /** What hashes the state after an entry. */
@@ -153,7 +169,22 @@ public final class Applier implements ReplicatedStateMachine {
         applyAtOnce(left);
     }
 
+    @Override
+    public boolean canApplyAhead() {
+        return deferred != null && !deferred.isFull();
+    }
+
+    @Override
+    public void onLogDurable(long index) {
+        if (deferred != null) {
+            deferred.onLogDurable(index);
+        }
+    }
+
     private void applyAtOnce(List<CommittedEntry> entries) {
+        if (deferred != null) {
+            deferred.beginEntries(state.applied().index() + entries.size());
+        }
         long begun = meters.begin();
         Turn turn = execute(entries);
         space.noteWritten(turn.batch().bytes());

@@ -12,6 +12,7 @@ import io.kvorum.state.mvcc.MvccStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Removes what a compaction leaves below, in small steps between the writes (R104), and answers those who asked to wait
@@ -28,6 +29,7 @@ final class CompactionRunner {
     private final MvccStore store;
     private final ReadLanes readLanes;
     private final Durability durability;
+    private final BooleanSupplier waitsForLog;
     private final Runnable onFinished;
     private final List<Pending<?, ?>> waiters = new ArrayList<>();
     private final WriteBatch batch = new WriteBatch();
@@ -42,6 +44,7 @@ final class CompactionRunner {
             MvccStore store,
             ReadLanes readLanes,
             Durability durability,
+            BooleanSupplier waitsForLog,
             Runnable onFinished) {
         this.config = config;
         this.runtime = runtime;
@@ -50,6 +53,7 @@ final class CompactionRunner {
         this.store = store;
         this.readLanes = readLanes;
         this.durability = durability;
+        this.waitsForLog = waitsForLog;
         this.onFinished = onFinished;
         this.meters = new CompactionMeters(runtime);
     }
@@ -76,6 +80,10 @@ final class CompactionRunner {
 
     /** Each compaction is hashed before anything of it is removed, also one that comes while an older one is under way. */
     private void step() {
+        if (waitsForLog.getAsBoolean()) {
+            runtime.schedule(lane, config.timing().heartbeatInterval(), this::step);
+            return;
+        }
         if (store.lacksCompactionHashes()) {
             if (isHashWanted() && readLanes.offerScan(this::hash)) {
                 return;

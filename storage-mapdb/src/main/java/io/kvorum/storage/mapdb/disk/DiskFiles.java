@@ -24,12 +24,39 @@ public final class DiskFiles implements StoreFiles {
 
     @Override
     public void createDirectory(Path directory) throws IOException {
-        Files.createDirectories(directory, mode("rwx------"));
+        try {
+            Files.createDirectories(directory, mode("rwx------"));
+        } catch (IOException failed) {
+            throw classify(failed, directory, 0);
+        }
     }
 
     @Override
     public StoreFile open(Path file) throws IOException {
-        return new DiskFile(FileChannel.open(file, OPTIONS, mode("rw-------")));
+        Path directory = file.toAbsolutePath().getParent();
+        try {
+            return new DiskFile(FileChannel.open(file, OPTIONS, mode("rw-------")), directory);
+        } catch (IOException failed) {
+            throw classify(failed, directory, 0);
+        }
+    }
+
+    @Override
+    public long usableBytes(Path directory) {
+        return usableBytesIn(directory);
+    }
+
+    /** Java reports ENOSPC only as a message, which may be translated. */
+    private static IOException classify(IOException failed, Path directory, long neededBytes) {
+        boolean full =
+                String.valueOf(failed.getMessage()).contains("No space left") || usableBytesIn(directory) < neededBytes;
+        return full ? new DiskFullException("No space left on device: " + directory) : failed;
+    }
+
+    /** Some FUSE file systems report a size of 0. */
+    private static long usableBytesIn(Path directory) {
+        long usable = directory.toFile().getUsableSpace();
+        return usable == 0 && directory.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : usable;
     }
 
     @Override
@@ -82,8 +109,11 @@ public final class DiskFiles implements StoreFiles {
     private static final class DiskFile implements StoreFile {
         private final FileChannel channel;
 
-        private DiskFile(FileChannel channel) {
+        private final Path directory;
+
+        private DiskFile(FileChannel channel, Path directory) {
             this.channel = channel;
+            this.directory = directory;
         }
 
         @Override
@@ -106,8 +136,12 @@ public final class DiskFiles implements StoreFiles {
         @Override
         public void write(ByteBuffer source, long position) throws IOException {
             long at = position;
-            while (source.hasRemaining()) {
-                at += channel.write(source, at);
+            try {
+                while (source.hasRemaining()) {
+                    at += channel.write(source, at);
+                }
+            } catch (IOException failed) {
+                throw channel.isOpen() ? classify(failed, directory, source.remaining()) : failed;
             }
         }
 

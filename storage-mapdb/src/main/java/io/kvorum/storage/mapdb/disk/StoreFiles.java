@@ -28,4 +28,9 @@ public interface StoreFiles {
 
     /** Makes the names in a directory durable. */
     void syncDirectory(Path directory) throws IOException;
+
+    /** Free space on the disk of a directory; {@link Long#MAX_VALUE} if it is unknown. */
+    default long usableBytes(Path directory) {
+        return Long.MAX_VALUE;
+    }
 }

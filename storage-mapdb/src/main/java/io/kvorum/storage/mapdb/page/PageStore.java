@@ -1,6 +1,7 @@
 package io.kvorum.storage.mapdb.page;
 
 import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.disk.StoreFiles;
@@ -161,9 +162,26 @@ public final class PageStore implements AutoCloseable {
 
     /** Makes a frozen state durable. When it returns, a crash cannot lead back behind it. The flush lane's. */
     public void commit(FrozenPages frozen) throws IOException {
+        commit(frozen, FreeSpace.Write::run);
+    }
+
+    /** The same for the store that is in use, which must not fail for lack of space: it reuses its journal early, and waits. */
+    public void commit(FrozenPages frozen, FreeSpace space) throws IOException {
+        if (journal.used() > Journal.RECORDS_START && space.isLow()) {
+            checkpoint(space::retry);
+        }
+        commit(frozen, space::retry);
+    }
+
+    /** Runs the writes of a commit. */
+    private interface Writer {
+        void run(FreeSpace.Write write) throws IOException;
+    }
+
+    private void commit(FrozenPages frozen, Writer writer) throws IOException {
         List<Page> pages = frozen.newest(table);
         if (journalled) {
-            journal.append(pages, frozen.dataLength(), frozen.leaked());
+            writer.run(() -> journal.append(pages, frozen.dataLength(), frozen.leaked()));
         } else {
             for (Page page : pages) {
                 page.checksum = PageChecksum.of(page.bytes);
@@ -171,11 +189,11 @@ public final class PageStore implements AutoCloseable {
             journal.assume(frozen.dataLength(), frozen.leaked());
         }
         dataLength = frozen.dataLength();
-        writeData(pages);
+        writeData(pages, writer);
         if (!journalled) {
             data.sync();
         } else if (journal.used() > checkpointBytes()) {
-            checkpoint();
+            checkpoint(writer);
         }
     }
 
@@ -186,27 +204,31 @@ public final class PageStore implements AutoCloseable {
 
     /** Makes the data file stand for itself and empties the journal. The flush lane's, or the creator's. */
     public void checkpoint() throws IOException {
+        checkpoint(FreeSpace.Write::run);
+    }
+
+    private void checkpoint(Writer writer) throws IOException {
         data.sync();
-        checksums.store(table, pages(dataLength));
+        writer.run(() -> checksums.store(table, pages(dataLength)));
         journal.reset();
         journalled = true;
     }
 
-    private void writeData(List<Page> pages) throws IOException {
+    private void writeData(List<Page> pages, Writer writer) throws IOException {
         if (pages.isEmpty()) {
             return;
         }
-        data.ensureLength(pages.get(pages.size() - 1).number + 1 << Page.SHIFT);
+        writer.run(() -> data.ensureLength(pages.get(pages.size() - 1).number + 1 << Page.SHIFT));
         int start = 0;
         for (int i = 1; i <= pages.size(); i++) {
             if (i == pages.size() || pages.get(i).number != pages.get(i - 1).number + 1 || i - start == BUFFER_PAGES) {
-                writeRun(pages.subList(start, i));
+                writeRun(pages.subList(start, i), writer);
                 start = i;
             }
         }
     }
 
-    private void writeRun(List<Page> run) throws IOException {
+    private void writeRun(List<Page> run, Writer writer) throws IOException {
         buffer.clear();
         for (Page page : run) {
             for (Pin pin : pins) {
@@ -214,7 +236,8 @@ public final class PageStore implements AutoCloseable {
             }
             buffer.put(page.bytes);
         }
-        data.write(buffer.flip(), run.get(0).number);
+        buffer.flip();
+        writer.run(() -> data.write(buffer.rewind(), run.get(0).number));
         for (Page page : run) {
             table.setChecksum(page.number, page.checksum);
             checksums.changed(page.number);

@@ -2,6 +2,7 @@ package io.kvorum.tck.sim;
 
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Signal;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -16,6 +17,10 @@ final class SimulatedLane implements Lane {
     // Raised signals stand in the queue too, but take no room from offered tasks
     private int signals;
     private boolean ready;
+    private boolean delayed;
+
+    /** Tasks that have waited out the lane's delay. */
+    private int due;
 
     SimulatedLane(Simulation simulation, SimulatedRuntime runtime, String name, int capacity) {
         this.simulation = simulation;
@@ -68,6 +73,7 @@ final class SimulatedLane implements Lane {
 
     void runNext() {
         Runnable task = tasks.poll();
+        due = Math.max(0, due - 1);
         // A lane with more work queues up again behind the others, so that order of arrival gives everyone a turn
         ready = false;
         simulation.removeReady(this);
@@ -82,9 +88,20 @@ final class SimulatedLane implements Lane {
     }
 
     void makeReady() {
-        if (!ready && !tasks.isEmpty() && runtime.running()) {
+        if (ready || delayed || tasks.isEmpty() || !runtime.running()) {
+            return;
+        }
+        Duration delay = due == 0 ? runtime.delayOf(name) : Duration.ZERO;
+        if (delay.isZero()) {
             ready = true;
             simulation.addReady(this);
+        } else {
+            delayed = true;
+            simulation.after(delay, () -> {
+                delayed = false;
+                due = tasks.size();
+                makeReady();
+            });
         }
     }
 

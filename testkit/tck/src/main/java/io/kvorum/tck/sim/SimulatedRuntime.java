@@ -28,6 +28,7 @@ public final class SimulatedRuntime implements NodeRuntime {
     private final Clock clock = new OwnClock();
     private final Map<String, SimulatedLane> lanes = new TreeMap<>();
     private final Map<String, RandomGenerator> generators = new TreeMap<>();
+    private final Map<String, Duration> laneDelays = new TreeMap<>();
     private Consumer<Halt> onHalt;
     private Halt halt;
     private boolean alive = true;
@@ -168,6 +169,19 @@ public final class SimulatedRuntime implements NodeRuntime {
     public void resume() {
         paused = false;
         lanes.values().forEach(SimulatedLane::makeReady);
+    }
+
+    /**
+     * Makes one lane slow, as a slow sync does to the lane of the log: it waits this long, then runs the tasks that have arrived.
+     *
+     * @param delay zero for normal speed
+     */
+    public void setLaneDelay(String laneName, Duration delay) {
+        laneDelays.put(laneName, delay);
+    }
+
+    Duration delayOf(String laneName) {
+        return laneDelays.getOrDefault(laneName, Duration.ZERO);
     }
 
     /** Whether this life goes on: neither crashed nor halted. */

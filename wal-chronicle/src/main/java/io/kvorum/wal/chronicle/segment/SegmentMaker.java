@@ -20,6 +20,9 @@ public final class SegmentMaker {
     /** Left free for everything else that must still be written when the log has taken its share. */
     private static final long FREE_BYTES_MIN = 16L << 20;
 
+    /** A member cannot start without a new segment, so the first one may use most of the reserve. */
+    private static final long FIRST_FREE_BYTES_MIN = 2L << 20;
+
     /** With less free space, segments are always preallocated, so that a full disk is noticed while the log still has room. */
     private static final long AMPLE_FREE_BYTES = 2L << 30;
 
@@ -29,6 +32,7 @@ public final class SegmentMaker {
     private final RecordEncoder encoder;
     private long nextNumber;
     private volatile boolean bulkWrites;
+    private volatile long reserveBytes = FIRST_FREE_BYTES_MIN;
 
     public SegmentMaker(Path log, SegmentFiles files, boolean preallocate, long logIdentity, long nextNumber) {
         this.log = log;
@@ -69,6 +73,7 @@ public final class SegmentMaker {
             file.force(true);
             files.syncDirectory(directory);
             files.syncDirectory(log);
+            reserveBytes = FREE_BYTES_MIN;
             return new PreparedSegment(
                     number,
                     directory,
@@ -101,8 +106,8 @@ public final class SegmentMaker {
 
     /** Fails if a segment would not fit. Does not wait for one that is just being made. */
     void requireSpace(long bytes) throws IOException {
-        if (files.usableBytes(log) < bytes + FREE_BYTES_MIN) {
-            throw new NoSpaceException("a segment of " + bytes + " bytes and " + FREE_BYTES_MIN
+        if (files.usableBytes(log) < bytes + reserveBytes) {
+            throw new NoSpaceException("a segment of " + bytes + " bytes and " + reserveBytes
                     + " bytes of reserve exceed the free space in " + log);
         }
     }

@@ -1,0 +1,215 @@
+package io.kvorum.state.deferred;
+
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.storage.KeyRange;
+import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.RowVisitor;
+import io.kvorum.spi.storage.SortedRows;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.spi.storage.WriteBatch;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Withholds batches from a backend until the log has their entries. Delaying {@code flush} would not be enough, because a backend may
+ * make a batch durable at any time (STO-2). Readers see the withheld rows at once. While nothing is withheld, every call goes straight to
+ * the backend.
+ *
+ * <p>The backend's threading rules apply. {@link #beginEntries} and {@link #onLogDurable} are calls of the writer.
+ */
+public final class DeferringStorage extends StorageDecorator {
+    /** Estimated heap of a withheld row, besides its key and value. */
+    private static final int ROW_BYTES = 160;
+
+    private final long bytesMax;
+    private final ArrayDeque<Deferred> queue = new ArrayDeque<>();
+    private volatile Overlay overlay = Overlay.EMPTY;
+    private final AtomicLong bytes = new AtomicLong();
+    private long appliedIndex;
+    private long durableIndex = Long.MAX_VALUE;
+
+    /** A batch that needs the log up to {@code index}, and the flush that was requested after it, if any. */
+    private static final class Deferred {
+        private final long index;
+        private final WriteBatch batch = new WriteBatch();
+        private @Nullable CompletableFuture<Void> flush;
+
+        Deferred(long index) {
+            this.index = index;
+        }
+
+        long bytes() {
+            return batch.bytes() + (long) ROW_BYTES * batch.size();
+        }
+    }
+
+    /** @param bytesMax the memory at which {@link #isFull} becomes true */
+    public DeferringStorage(StorageBackend backend, long bytesMax) {
+        super(backend);
+        this.bytesMax = bytesMax;
+    }
+
+    /** The batches from now on depend on the entries up to this index. */
+    public void beginEntries(long lastIndex) {
+        appliedIndex = lastIndex;
+    }
+
+    /** Passes on the batches whose entries are durable in the log. Nothing is withheld before the first call. */
+    public void onLogDurable(long index) {
+        durableIndex = index;
+        while (!queue.isEmpty() && queue.peek().index <= index) {
+            Deferred due = queue.remove();
+            bytes.addAndGet(-due.bytes());
+            // In this order, so that a reader finds each row in at least one of the two.
+            backend.apply(due.batch);
+            overlay = queue.isEmpty() ? Overlay.EMPTY : overlay.without(due.batch);
+            CompletableFuture<Void> flush = due.flush;
+            if (flush != null) {
+                backend.flush().whenComplete((nothing, failure) -> {
+                    if (failure == null) {
+                        flush.complete(null);
+                    } else {
+                        flush.completeExceptionally(failure);
+                    }
+                });
+            }
+        }
+    }
+
+    /** Estimated memory of the withheld rows. Any thread. */
+    public long bytes() {
+        return bytes.get();
+    }
+
+    /** Whether the writer should wait for the log before it applies more. Any thread. */
+    public boolean isFull() {
+        return bytes() >= bytesMax;
+    }
+
+    @Override
+    public void apply(WriteBatch batch) {
+        if (queue.isEmpty() && appliedIndex <= durableIndex) {
+            backend.apply(batch);
+            return;
+        }
+        Deferred deferred = new Deferred(appliedIndex);
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.value(i) == null) {
+                deferred.batch.delete(batch.keyspace(i), batch.key(i));
+            } else {
+                deferred.batch.put(batch.keyspace(i), batch.key(i), batch.value(i));
+            }
+        }
+        queue.add(deferred);
+        bytes.addAndGet(deferred.bytes());
+        overlay = overlay.with(deferred.batch);
+    }
+
+    @Override
+    public CompletionStage<Void> flush() {
+        Deferred last = queue.peekLast();
+        if (last == null) {
+            return backend.flush();
+        }
+        last.flush = new CompletableFuture<>();
+        return last.flush;
+    }
+
+    @Override
+    public @Nullable Bytes get(Keyspace keyspace, Bytes key) {
+        Overlay.Row row = overlay.find(keyspace, key);
+        return row == null ? backend.get(keyspace, key) : row.value();
+    }
+
+    @Override
+    public void getAll(Keyspace keyspace, List<Bytes> keys, RowVisitor visitor) {
+        Overlay rows = overlay;
+        int first = 0;
+        for (int i = 0; !rows.isEmpty() && i < keys.size(); i++) {
+            Overlay.Row row = rows.find(keyspace, keys.get(i));
+            if (row != null) {
+                if (first < i) {
+                    backend.getAll(keyspace, keys.subList(first, i), visitor);
+                }
+                first = i + 1;
+                if (row.value() != null) {
+                    visitor.row(keys.get(i), row.value());
+                }
+            }
+        }
+        backend.getAll(keyspace, first == 0 ? keys : keys.subList(first, keys.size()), visitor);
+    }
+
+    @Override
+    public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
+        return overlay.scan(
+                keyspace, range, descending, limit, rows -> backend.scan(keyspace, range, descending, rows));
+    }
+
+    @Override
+    public StorageSnapshot snapshot() {
+        return overlay.isEmpty() ? backend.snapshot() : new Snapshot(overlay, backend.snapshot(), bytes());
+    }
+
+    @Override
+    public LoadedRows load(SortedRows rows) {
+        LoadedRows loaded = backend.load(rows);
+        return new LoadedRows() {
+            @Override
+            public void install() {
+                requireNothingWithheld();
+                loaded.install();
+            }
+
+            @Override
+            public void close() {
+                loaded.close();
+            }
+        };
+    }
+
+    @Override
+    public void replaceAll(SortedRows rows) {
+        requireNothingWithheld();
+        backend.replaceAll(rows);
+    }
+
+    private void requireNothingWithheld() {
+        if (!queue.isEmpty()) {
+            throw new IllegalStateException("a snapshot is being installed, but the log is durable only up to entry "
+                    + durableIndex + " of " + appliedIndex + " applied entries");
+        }
+    }
+
+    private record Snapshot(Overlay overlay, StorageSnapshot stored, long overlayBytes) implements StorageSnapshot {
+        @Override
+        public @Nullable Bytes get(Keyspace keyspace, Bytes key) {
+            Overlay.Row row = overlay.find(keyspace, key);
+            return row == null ? stored.get(keyspace, key) : row.value();
+        }
+
+        @Override
+        public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
+            return overlay.scan(
+                    keyspace, range, descending, limit, rows -> stored.scan(keyspace, range, descending, rows));
+        }
+
+        @Override
+        public long approximateBytes() {
+            return stored.approximateBytes() + overlayBytes;
+        }
+
+        @Override
+        public void close() {
+            stored.close();
+        }
+    }
+}

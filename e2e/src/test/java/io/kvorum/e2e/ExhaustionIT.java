@@ -1,0 +1,197 @@
+package io.kvorum.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.kvorum.api.etcdserverpb.AlarmRequest;
+import io.kvorum.api.etcdserverpb.AlarmType;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.DefragmentRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.server.process.ChosenParts;
+import io.kvorum.server.process.ServerProcess;
+import io.kvorum.testing.Await;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member keeps serving when it runs out of files, of disk space, or of a reader for its log. */
+final class ExhaustionIT {
+    private static final int PIPE_BYTES = 64 << 10;
+
+    private final Random random = new Random(1);
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mapdb", "rocksdb"})
+    void leakedConnectionsLeaveFilesForTheStorage(String storage) throws IOException {
+        List<SocketChannel> leaked = new ArrayList<>();
+        try (ServerProcess server = start(storage).openFilesMax(512).start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            client.put("first", "opens the connection");
+            URI address = URI.create(server.endpoint());
+            for (int i = 0; i < 512; i++) {
+                SocketChannel connection =
+                        SocketChannel.open(new InetSocketAddress(address.getHost(), address.getPort()));
+                leaked.add(connection);
+                connection.write(ByteBuffer.wrap(
+                        "GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));
+            }
+
+            write(client, 200, 500_000);
+            for (int i = 0; i < 200; i++) {
+                assertThat(client.get(key(i)).getCount()).isOne();
+            }
+
+            assertThat(server.log()).doesNotContain("Too many open files");
+        } finally {
+            for (SocketChannel connection : leaked) {
+                connection.close();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mapdb, 1000", "mapdb, 50000", "rocksdb, 1000"})
+    void deletingAndCompactingWorkOnANearlyFullDisk(String storage, int valueBytes) throws Exception {
+        int keys = (40 << 20) / valueBytes / 100 * 100;
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 400);
+                ServerProcess server = start(
+                                storage, "--data-dir=" + disk.root().resolve("data"))
+                        .start()) {
+            try (GrpcClient client = new GrpcClient(server.endpoint())) {
+                // A physical compaction returns when the storage is flushed.
+                compact(client, write(client, keys, valueBytes)).get();
+                disk.occupy(disk.freeBytes() - (12 << 20));
+                Await.until(server::log, () -> Http.metric(server.endpoint(), "kvorum_storage_lacks_space") == 1);
+                assertThatThrownBy(() -> client.put("one", "more")).hasMessageContaining("database space exceeded");
+                assertThat(client.maintenance()
+                                .alarm(AlarmRequest.getDefaultInstance())
+                                .getAlarmsList())
+                        .singleElement()
+                        .matches(alarm -> alarm.getAlarm() == AlarmType.NOSPACE);
+
+                long revision = client.kv()
+                        .deleteRange(Requests.delete("even/", "even0").build())
+                        .getHeader()
+                        .getRevision();
+                compact(client, revision).get();
+                try {
+                    client.maintenance().defragment(DefragmentRequest.getDefaultInstance());
+                } catch (StatusRuntimeException refused) {
+                    assertThat(refused).hasMessageContaining("not enough disk space");
+                }
+
+                assertThat(count(client)).as(server.log()).isEqualTo(keys / 2);
+            }
+            server.kill();
+            try (GrpcClient client = new GrpcClient(server.start().endpoint())) {
+                assertThat(count(client)).isEqualTo(keys / 2);
+            }
+        }
+    }
+
+    @Test
+    void aCommitWaitsForSpaceWhileReadsContinue() {
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
+                ServerProcess server = start(
+                                "mapdb",
+                                "--data-dir=" + disk.root().resolve("data"),
+                                "--wal-dir=" + directory.resolve("wal"))
+                        .start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            long revision = write(client, 5_000, 1_000);
+            disk.fill();
+
+            Future<?> flushed = compact(client, revision);
+            Await.until(server::log, () -> server.log().contains("the storage's disk is full"));
+            client.kv().deleteRange(Requests.delete("even/", "even0").build());
+            assertThat(count(client)).isEqualTo(2_500);
+            assertThat(flushed).isNotDone();
+
+            disk.makeRoom();
+            Await.until(server::log, () -> server.log().contains("the storage's disk has free space again"));
+            server.kill();
+            try (GrpcClient again = new GrpcClient(server.start().endpoint())) {
+                assertThat(count(again)).isEqualTo(2_500);
+            }
+        }
+    }
+
+    @Test
+    void aLogOutputThatIsNotReadBlocksNoRequest() throws Exception {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        try (RandomAccessFile unread = new RandomAccessFile(pipe.toFile(), "rw")) {
+            unread.write(new byte[PIPE_BYTES]);
+            try (ServerProcess server = start("mapdb", "--log-outputs=stderr," + pipe, "--warning-apply-duration=1ns")
+                            .start();
+                    GrpcClient client = new GrpcClient(server.endpoint())) {
+                for (int i = 0; i < 100; i++) {
+                    client.put("key", "logged as slow");
+                }
+                assertThat(server.stop()).isEqualTo(143);
+            }
+        }
+    }
+
+    private ServerProcess start(String storage, String... flags) {
+        List<String> all = new ArrayList<>(List.of(flags));
+        all.add("--storage=" + storage);
+        ChosenParts.pluginFolder("storage", storage).ifPresent(folder -> all.add("--plugin-dir=" + folder));
+        return ServerProcess.in(directory, all.toArray(String[]::new));
+    }
+
+    /** Returns the last revision. The values are incompressible. */
+    private long write(GrpcClient client, int keys, int valueBytes) {
+        long revision = 0;
+        int together = Math.min(100, 1_000_000 / valueBytes);
+        for (int first = 0; first < keys; first += together) {
+            TxnRequest.Builder puts = TxnRequest.newBuilder();
+            for (int i = first; i < first + together; i++) {
+                byte[] value = new byte[valueBytes];
+                random.nextBytes(value);
+                puts.addSuccess(Requests.op(Requests.put(key(i), "").setValue(ByteString.copyFrom(value))));
+            }
+            revision = client.kv().txn(puts.build()).getHeader().getRevision();
+        }
+        return revision;
+    }
+
+    private static Future<?> compact(GrpcClient client, long revision) {
+        return client.kvLater()
+                .compact(CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build());
+    }
+
+    private static String key(int number) {
+        return (number % 2 == 0 ? "even/" : "odd/") + number;
+    }
+
+    private static long count(GrpcClient client) {
+        return client.kv()
+                .range(Requests.range("a", "z").setCountOnly(true).build())
+                .getCount();
+    }
+}

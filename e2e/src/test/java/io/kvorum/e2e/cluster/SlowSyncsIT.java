@@ -1,0 +1,78 @@
+package io.kvorum.e2e.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.testing.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three real members whose syncs are delayed. Any failed request fails a test. */
+@TestInstance(Lifecycle.PER_CLASS)
+final class SlowSyncsIT {
+    private static final String SYNCS = "etcd_disk_wal_fsync_duration_seconds_count";
+
+    private TestCluster cluster;
+
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        cluster = TestCluster.start(directory, 3, "--election-timeout=2000");
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void theClientsOfASlowFollowerDoNotWaitForItsSyncs() throws IOException {
+        ClusterMember slow = cluster.follower();
+        long term = slow.awaitStatus().getRaftTerm();
+        try (SlowSyncs delay = new SlowSyncs(slow, Duration.ofSeconds(1))) {
+            long syncs = slow.metric(SYNCS);
+            for (int i = 0; i < 100; i++) {
+                long revision = slow.client().put("key", "value");
+                assertThat(slow.client().get("key").getKvs(0).getModRevision()).isEqualTo(revision);
+            }
+            assertThat(slow.metric(SYNCS) - syncs).isLessThan(50);
+        }
+        assertThat(slow.awaitStatus().getRaftTerm()).isEqualTo(term);
+    }
+
+    @Test
+    void aSlowLeaderHandsOverOnce() throws IOException {
+        ClusterMember slow = cluster.leader();
+        long term = slow.awaitStatus().getRaftTerm();
+        try (SlowSyncs delay = new SlowSyncs(slow, Duration.ofMillis(600))) {
+            Await.until(slow.process()::log, () -> {
+                slow.client().put("key", "value");
+                return !slow.leads();
+            });
+            for (int i = 0; i < 100; i++) {
+                slow.client().put("key", "value");
+            }
+        }
+        assertThat(slow.awaitStatus().getRaftTerm()).isEqualTo(term + 1);
+    }
+
+    @Test
+    void syncsLongerThanTheElectionTimeoutOnAllMembersCauseNoElection() throws IOException {
+        ClusterMember leader = cluster.leader();
+        long term = leader.awaitStatus().getRaftTerm();
+        Duration sync = Duration.ofMillis(2_500);
+        try (SlowSyncs first = new SlowSyncs(cluster.member(1), sync);
+                SlowSyncs second = new SlowSyncs(cluster.member(2), sync);
+                SlowSyncs third = new SlowSyncs(cluster.member(3), sync)) {
+            for (ClusterMember member : cluster.members()) {
+                member.client().put("key", "value");
+            }
+        }
+        assertThat(leader.awaitStatus().getRaftTerm()).isEqualTo(term);
+    }
+}

@@ -1,0 +1,99 @@
+package io.kvorum.storage.mapdb.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adapts the storage to the free space on its disk, so that deletions and compactions still fit when little is left. Any thread. */
+public final class FreeSpace {
+    private static final Logger LOG = LoggerFactory.getLogger(FreeSpace.class);
+
+    /** Below this, the journal no longer grows if it can be reused. */
+    private static final long LOW_BYTES = 512L << 20;
+
+    /** What background work leaves for commits. */
+    private static final long RESERVE_BYTES = 8L << 20;
+
+    private static final long RETRY_MILLISECONDS = 100;
+
+    private final StoreFiles files;
+    private final Path directory;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean awaited;
+
+    /** A write that may be repeated. */
+    public interface Write {
+        void run() throws IOException;
+    }
+
+    public FreeSpace(StoreFiles files, Path directory) {
+        this.files = files;
+        this.directory = directory;
+    }
+
+    public long bytes() {
+        return files.usableBytes(directory);
+    }
+
+    public boolean isLow() {
+        return bytes() < LOW_BYTES;
+    }
+
+    /** Whether a commit is waiting for space. */
+    public boolean isAwaited() {
+        return awaited;
+    }
+
+    /** Refuses background work that would write this much, unless the reserve stays free. */
+    public void require(long bytes) throws DiskFullException {
+        long free = bytes();
+        if (free < bytes + RESERVE_BYTES) {
+            throw new DiskFullException("not enough disk space in " + directory + ": " + (bytes + RESERVE_BYTES)
+                    + " bytes are needed, and " + free + " are free");
+        }
+    }
+
+    /** Repeats a write of a commit until there is space for it, or the storage is closed. One thread at a time. */
+    public void retry(Write write) throws IOException {
+        try {
+            while (!tryWrite(write)) {
+                awaited = true;
+            }
+            if (awaited) {
+                LOG.info("the storage's disk has free space again");
+            }
+        } finally {
+            awaited = false;
+        }
+    }
+
+    private boolean tryWrite(Write write) throws IOException {
+        try {
+            write.run();
+            return true;
+        } catch (DiskFullException full) {
+            if (!awaited) {
+                LOG.warn(
+                        "the storage's disk is full; changes stay in memory and in the log until space is freed in {}",
+                        directory);
+            }
+            try {
+                if (closed.await(RETRY_MILLISECONDS, TimeUnit.MILLISECONDS)) {
+                    throw full;
+                }
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw full;
+            }
+            return false;
+        }
+    }
+
+    /** Makes a waiting write fail. */
+    public void close() {
+        closed.countDown();
+    }
+}

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One of three members has a full disk, while clients go on: first the disk of its log, as a follower and as the leader,
@@ -132,46 +134,25 @@ final class FullDiskClusterIT {
         goesOn(full, pid, saidBefore);
     }
 
-    /** Its storage cannot keep its promise, so the member ends; nothing is lost, and it starts when there is room. */
-    @Test
-    void aLeaderWhoseStorageFindsNoRoomEnds() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMemberWithoutRoomForItsDataWaits(boolean leads) {
         ClusterMember full = withSmallData();
-        cluster.lead(full);
+        cluster.lead(leads ? full : cluster.member(3));
+        long pid = full.process().pid();
         dataDisk.fill();
-        load.putLargeUntil(
-                "the end of a member that cannot store", () -> !full.process().isAlive());
-        injected.note("a full disk below the data of the leader " + full.name());
-        assertThat(full.process().exitStatus()).isEqualTo(1);
-        assertThat(said(full, STOPS)).isEqualTo(1);
-        load.awaitProgress("while a member was gone because of its full disk");
+        load.putLargeUntil("a member that has no room and does not lead", () -> lacksSpace(full) && !full.leads());
+        injected.note("a full disk below the data of " + full.name());
+        load.awaitProgress("while the data of a member had no room");
         dataDisk.makeRoom();
-        cluster.restart(full);
-        full.process().awaitServing();
-    }
-
-    /** Whichever of its parts finds no room first: without a storage it ends, without a log it waits. */
-    @Test
-    void aFollowerWithoutRoomForItsDataEndsOrWaits() {
-        ClusterMember full = withSmallData();
-        cluster.lead(cluster.member(3));
-        dataDisk.fill();
-        load.putLargeUntil(
-                "a follower that ended or waits", () -> !full.process().isAlive() || lacksSpace(full));
-        injected.note("a full disk below the data of the follower " + full.name());
-        load.awaitProgress("while the data of a follower had no room");
-        dataDisk.makeRoom();
-        // Its storage may have failed a moment before, and a member that stops is alive for a while.
-        load.awaitProgress("after the data of a follower had room again");
+        load.awaitProgress("after the data of a member had room again");
         long applied = cluster.member(3).awaitStatus().getRaftAppliedIndex();
         Await.until(
                 LIMIT,
-                () -> "an end or progress in\n" + full.process().log(),
-                () -> !full.process().isAlive() || (hasApplied(full, applied) && said(full, STOPS) == 0));
-        if (!full.process().isAlive()) {
-            assertThat(full.process().exitStatus()).isEqualTo(1);
-            cluster.restart(full);
-        }
-        full.process().awaitServing();
+                () -> "progress in\n" + full.process().log(),
+                () -> hasApplied(full, applied) && !lacksSpace(full));
+        assertThat(said(full, STOPS)).isZero();
+        assertThat(full.process().pid()).isEqualTo(pid);
     }
 
     private void showsLack(ClusterMember full, int saidBefore) {

@@ -50,7 +50,7 @@ record ArchiveLoss(long keys, double warmupSeconds) implements Trial {
     private long killUnderLoad(MeasuredServer server) throws InterruptedException {
         Workload puts = Workload.puts(1000, 100, keys);
         try (LoadConnections connections = server.connect(puts.connections())) {
-            // The random part keeps the kill from always having the same distance to the last write.
+            // Random jitter varies the time between the last write to the archive and the kill.
             long delay =
                     (long) (warmupSeconds * 1000) + ThreadLocalRandom.current().nextLong(1000);
             CompletableFuture<Long> killed = CompletableFuture.supplyAsync(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** A Markdown table that says of each figure how much better or worse each server is than the first, the baseline. */
+/** A Markdown table that compares each server with the first one, the baseline, figure by figure. */
 final class BaselineReport {
     /** Smaller ratios would be printed as 1.0. */
     private static final double RATIO_MIN = 1.05;

@@ -18,18 +18,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** A server whose store grows: at each size it is under several loads, is weighed, killed, and stopped. */
+/** Grows a store. At each size, measures several workloads, memory and disk usage, crash recovery and restart. */
 final class GrowingStore implements Trial {
     private static final int FILL_SECONDS_MAX = 7200;
     private static final int RANGE_KEYS = 10_000;
 
-    /** Keys that puts go to, the same at each size. */
+    /** The number of keys that the put workloads write, the same at each store size. */
     private static final int PUT_KEYS = 100_000;
 
-    /** How long a start takes depends on what was written since the last checkpoint, so the slowest of several counts. */
+    /** Startup time depends on the writes since the last checkpoint, so the slowest of several restarts is reported. */
     private static final int RESTARTS = 3;
 
-    /** Scattered puts last as long as so many other loads, to come near the next checkpoint of a large store. */
+    /**
+     * Scattered puts run this many times longer than other workloads, to get close to a large store's next checkpoint.
+     */
     private static final int SCATTERED_LOADS = 6;
 
     private final List<Long> sizes;
@@ -89,7 +91,7 @@ final class GrowingStore implements Trial {
         return drive(server, workload, count, FILL_SECONDS_MAX);
     }
 
-    /** One load on connections of its own, until so many calls are made or the time is over. */
+    /** Runs a workload on new connections until it has made {@code count} calls or {@code secondsMax} have elapsed. */
     private static Measurement drive(MeasuredServer server, Workload workload, long count, double secondsMax)
             throws InterruptedException {
         try (LoadConnections connections = server.connect(workload.connections())) {
@@ -99,7 +101,7 @@ final class GrowingStore implements Trial {
 
     private Map<Figure, Double> load(MeasuredServer server, Workload workload) throws InterruptedException {
         try (LoadConnections connections = server.connect(workload.connections())) {
-            // Once without a result: at each size the server was just started, and its JVM still compiles.
+            // Warm-up run: at each size the server has just started, and the JIT compiler is still busy.
             new Driver(connections, server.pids()).closedLoop(workload, Long.MAX_VALUE, seconds);
             return told(new Driver(connections, server.pids()).closedLoop(workload, Long.MAX_VALUE, seconds));
         }
@@ -133,7 +135,7 @@ final class GrowingStore implements Trial {
         drive(server, Workload.puts(1000, 100, PUT_KEYS), Long.MAX_VALUE, seconds);
     }
 
-    /** Puts all over the store: the worst case for checkpoints, and so for the start after them. */
+    /** Puts spread over the whole key space: the worst case for checkpoints, and therefore for recovery. */
     private Map<Figure, Double> scattered(MeasuredServer server, long size) throws InterruptedException {
         Workload puts = Workload.bulkPuts(1000, 100, size);
         Map<Figure, Double> figures = told(drive(server, puts, Long.MAX_VALUE, SCATTERED_LOADS * seconds));

@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
  * median, and its whisker spans the rounds.
  */
 final class Plots {
-    /** What says most of a server; the table has the rest. */
+    /** The most informative figures. The others appear only in the table. */
     private static final List<Figure> DRAWN = List.of(
             Figure.FIRST_PUT,
             Figure.TAKEN,
@@ -32,7 +32,7 @@ final class Plots {
     private static final int BAR_HEIGHT = 12;
     private static final int BAR_STEP = 38;
 
-    /** Follows the size of the picture. */
+    /** Continues the {@code svg} start tag after the dimensions in {@code viewBox}. */
     private static final String STYLE = """
             " font-family="system-ui, sans-serif" font-size="13">
               <style>

@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Each kind of call on a server that was started for it, from its first answer on. */
+/** Measures each kind of call on a freshly started server, without warm-up. */
 final class YoungServer implements Trial {
     private static final List<String> KINDS = List.of("put1", "put300", "get1000", "txn1000", "keepalive", "watch1000");
 
@@ -48,7 +48,7 @@ final class YoungServer implements Trial {
         return name;
     }
 
-    /** Runs each load once, so that only the server is young when it counts, and not the driver. */
+    /** Runs each workload once to warm up the driver, so that only the server is cold during the measurement. */
     @Override
     public void prepare(ServerCommand command) throws InterruptedException {
         try (MeasuredServer server = command.start()) {

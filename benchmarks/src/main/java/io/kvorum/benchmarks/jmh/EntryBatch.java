@@ -19,7 +19,7 @@ final class EntryBatch {
     static final int VALUE_BYTES = 256;
     static final long TERM = 1;
 
-    // Commands of another member: nobody here waits for their answers.
+    // Commands originate from another member, so no local caller waits for their responses.
     private static final long ORIGIN = 2;
 
     private final List<CommittedEntry> entries = new ArrayList<>();
@@ -37,7 +37,7 @@ final class EntryBatch {
         return index;
     }
 
-    /** The index of an entry that is made elsewhere. */
+    /** Reserves the next index for an entry that the caller creates. */
     long skip() {
         return ++index;
     }
@@ -58,7 +58,7 @@ final class EntryBatch {
         return PutRequest.newBuilder().setKey(key).setValue(value).build();
     }
 
-    /** What was added since {@link #clear()}. */
+    /** The entries added since {@link #clear()}. */
     List<CommittedEntry> entries() {
         return entries;
     }
@@ -67,7 +67,7 @@ final class EntryBatch {
         entries.clear();
     }
 
-    /** Adds puts of keys {@code 0} to {@code count}, excluded, and lets them be applied batch by batch. */
+    /** Adds puts of keys {@code 0} to {@code count - 1}, and runs {@code apply} after each batch. */
     void fill(int count, Runnable apply) {
         for (int n = 0; n < count; n++) {
             addPut(key(n));

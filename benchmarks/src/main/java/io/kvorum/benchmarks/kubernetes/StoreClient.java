@@ -74,7 +74,7 @@ final class StoreClient implements AutoCloseable {
         return CallOptions.DEFAULT.withDeadlineAfter(LONG_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Whether an overloaded or briefly unavailable store explains the status. */
+    /** Whether the status indicates an overloaded or temporarily unavailable store. */
     static boolean isTransient(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE
                 || status.getCode() == Status.Code.DEADLINE_EXCEEDED

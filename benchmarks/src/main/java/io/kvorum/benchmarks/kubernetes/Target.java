@@ -7,7 +7,7 @@ interface Target {
 
     StoreClient client();
 
-    /** Starts all keys of the run, and ends with a slash. */
+    /** The prefix of all keys of the run. Ends with a slash. */
     String prefix();
 
     /** A compaction applies to all keys of the store, not only to the prefix. */

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** What a directory takes on the disk, by the program {@code du}: files of logs are longer than what is in them. */
+/** Measures a directory's disk usage with {@code du}, because the length of a log file overstates its content. */
 final class DiskUsage {
     private DiskUsage() {}
 
@@ -14,7 +14,7 @@ final class DiskUsage {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             String answer = new String(counting.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            // Files may go while they are counted, for which du ends with an error.
+            // The exit status is ignored: du reports an error if files are deleted during the scan.
             return Long.parseLong(answer.split("\\s", 2)[0]) * 1024;
         } catch (IOException | NumberFormatException unknown) {
             throw new IllegalStateException("du does not count " + directory, unknown);

@@ -2,9 +2,9 @@ package io.kvorum.formats;
 
 import java.nio.charset.Charset;
 
-/** Decodes HPACK's Huffman code (RFC 7541, appendix B). The code is canonical, so the lengths of its words define it. */
+/** Decodes HPACK's Huffman code (RFC 7541, appendix B). The code is canonical, so the code lengths define it. */
 public final class Huffman {
-    /** Bits of the word for each byte, {@code A} for 5. */
+    /** The code length in bits for each byte value: {@code A} is 5, {@code B} is 6, and so on. */
     private static final String LENGTHS = "ISXXXXXXXTZXXZXXXXXXXXZXXXXXXXXX" + "BFFHIBDGFFDGDBBBAAABBBBBBBCDKBHF"
             + "IBCCCCCCCCCCCCCCCCCCCCCCDCDIOIJB" + "KABABABBBACCBBBABCBAABCCCCCKGJIX"
             + "PRPPRRRSRSSSSSTSTTRSTSSSSQRSRSST" + "RQPRRSSQSRRTQRSSQQRQSRSSPRRRSRRS"
@@ -12,13 +12,13 @@ public final class Huffman {
 
     private static final int LONGEST = 30;
 
-    /** All letters and digits have words up to this length: one look finds them. */
+    /** Codes up to this length, which include all letters and digits, are decoded with one table lookup. */
     private static final int SHORT = 8;
 
-    /** For the next 8 bits the byte, and above it the length of its word; 0 if that is longer. */
+    /** Maps the next 8 input bits to {@code codeLength << 8 | symbol}, or to 0 if the code is longer than 8 bits. */
     private static final short[] BY_PREFIX = new short[1 << SHORT];
 
-    /** For each length the first word, and where its byte stands in {@link #BYTES}. */
+    /** For each code length, the first code and the index of its symbol in {@link #BYTES}. */
     private static final int[] FIRST = new int[LONGEST + 2];
 
     private static final int[] PLACE = new int[LONGEST + 2];
@@ -47,7 +47,7 @@ public final class Huffman {
     private Huffman() {}
 
     /**
-     * Decodes {@code length} bytes to a text in this character set.
+     * Decodes {@code length} bytes into a string, using the given charset.
      *
      * @throws IllegalArgumentException if a code word or the padding is invalid
      */
@@ -63,7 +63,7 @@ public final class Huffman {
                 ahead = ahead << 8 | block[at++] & 0xff;
                 bits += 8;
             }
-            // The end is filled up with ones, which begin no word that would fit into the rest.
+            // Pad the end of the input with 1 bits. No code of up to 8 bits consists only of 1 bits.
             int next = (int) (bits >= SHORT ? ahead >> bits - SHORT : ahead << SHORT - bits | 0xff >> bits) & 0xff;
             int found = BY_PREFIX[next];
             int used = found >> 8;

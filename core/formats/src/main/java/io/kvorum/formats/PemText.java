@@ -6,15 +6,16 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * The blocks of a file in PEM form (RFC 7468), whatever stands between them. A reader of its own, because those of libraries end
- * silently at the first line that they do not understand: half of the revoked certificates would count as all.
+ * Parses the blocks of a PEM file (RFC 7468) and ignores the text between them. Library parsers are not used because
+ * they stop silently at the first line that they cannot parse, so a partial list of revoked certificates would be taken
+ * as complete.
  */
 public record PemText(String text) {
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
     private static final String DASHES = "-----";
 
-    /** A block; what is in it is decoded only if its label matters. */
+    /** A PEM block. The body is decoded on demand, so blocks with irrelevant labels are never decoded. */
     public record Block(String label, String body) {
         public boolean isCertificate() {
             return label.equals("CERTIFICATE")
@@ -38,15 +39,15 @@ public record PemText(String text) {
             return isCertificate() || isPrivateKey() || isPublicKey() || isRevocationList();
         }
 
-        /** Whether a password protects it: old forms say so in a header. */
+        /** Whether the block is password-protected. Legacy formats indicate this in a header instead of the label. */
         public boolean isEncrypted() {
             return label.startsWith("ENCRYPTED ") || body.contains(",ENCRYPTED");
         }
 
         /**
-         * What it holds, in DER.
+         * Decodes the body to DER.
          *
-         * @throws IllegalArgumentException if it is damaged
+         * @throws IllegalArgumentException if the body is not valid Base64
          */
         public byte[] content() {
             return Base64.getDecoder().decode(body.replaceAll("\\s", ""));
@@ -54,17 +55,17 @@ public record PemText(String text) {
     }
 
     /**
-     * Understands what Notepad and PowerShell make of such a file, too: all that counts is ASCII, so in UTF-16 each letter has a
-     * zero beside it, and a byte order mark is a text before the first block.
+     * Also accepts files saved by Notepad or PowerShell. PEM is ASCII, so removing the zero bytes decodes UTF-16, and a
+     * byte order mark is ignored like any other text before the first block.
      */
     public static PemText of(byte[] content) {
         return new PemText(new String(content, StandardCharsets.ISO_8859_1).replace("\0", ""));
     }
 
     /**
-     * All blocks, in their order.
+     * Returns all complete blocks, in file order.
      *
-     * @throws IllegalArgumentException if one that matters is cut off
+     * @throws IllegalArgumentException if a certificate, key or revocation list is truncated
      */
     public List<Block> blocks() {
         List<Block> blocks = new ArrayList<>();

@@ -17,8 +17,9 @@ import java.util.Set;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A certificate that hides its key usage and Netscape's type. Java looks at both where a certificate ends a chain, Go does not, and
- * so there are authorities that give members of etcd certificates which Java would refuse. The extended key usage counts for both.
+ * A certificate wrapper that hides the key usage and Netscape certificate type extensions. Java checks both on a leaf
+ * certificate and Go does not, so some CAs issue certificates that etcd accepts but Java would reject. Both Java and Go
+ * check the extended key usage, so it stays visible.
  */
 final class AnyUse extends X509Certificate {
     private static final long serialVersionUID = 1L;
@@ -30,7 +31,7 @@ final class AnyUse extends X509Certificate {
         this.whole = whole;
     }
 
-    /** The same chain with a first certificate that may be used for anything, as far as these two are concerned. */
+    /** Returns the chain with these two extensions hidden in its leaf certificate. */
     static X509Certificate[] first(X509Certificate[] chain) {
         if (chain.length == 0 || chain[0].getKeyUsage() == null && chain[0].getExtensionValue(NETSCAPE_TYPE) == null) {
             return chain;

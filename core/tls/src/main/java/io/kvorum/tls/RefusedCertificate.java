@@ -11,13 +11,13 @@ import java.time.Instant;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A certificate of the other side that is not accepted: the message names it and the reason, in one sentence. From the cause a TLS
- * library takes the alert that it sends.
+ * Reports a rejected peer certificate. The message names the certificate and the reason in one sentence. The TLS
+ * library derives the alert that it sends from the cause.
  */
 final class RefusedCertificate extends CertificateException {
     private static final long serialVersionUID = 1L;
 
-    /** Anybody may write anything into his certificate, and it goes into the log. */
+    /** Names are truncated because the peer controls them and they are logged. */
     private static final int NAME_MAX = 200;
 
     private RefusedCertificate(X509Certificate shown, String reason, Throwable cause) {
@@ -32,7 +32,7 @@ final class RefusedCertificate extends CertificateException {
         return '"' + (name.length() > NAME_MAX ? name.substring(0, NAME_MAX) + "…" : name) + '"';
     }
 
-    /** It, or the certificate of an authority that came with it, is on a list (C23). */
+    /** The peer's certificate, or a CA certificate in its chain, is on a revocation list (C23). */
     static RefusedCertificate revoked(X509Certificate shown, X509Certificate revoked) {
         String reason =
                 "transport: certificate serial " + revoked.getSerialNumber().toString(16) + " revoked";
@@ -40,14 +40,14 @@ final class RefusedCertificate extends CertificateException {
                 shown, reason, new CertPathValidatorException(reason, null, null, -1, BasicReason.REVOKED));
     }
 
-    /** It breaks a rule. */
+    /** The certificate violates a {@link CertificateRule}. */
     static RefusedCertificate byRule(X509Certificate shown, CertificateException broken) {
         return new RefusedCertificate(shown, broken.getMessage(), null);
     }
 
-    /** No authority vouches for it, or not for this use, this time or this host. */
+    /** The chain has no trusted CA, or is not valid for this usage, time or host. */
     static RefusedCertificate byAuthorities(X509Certificate[] chain, CertificateException judgement) {
-        // Java gives the alert that belongs to a failed path only if that stands directly below.
+        // Java sends the specific alert for a path validation failure only if that exception is the direct cause.
         Throwable cause = judgement.getCause() instanceof CertPathValidatorException path ? path : judgement;
         return new RefusedCertificate(chain[0], reason(chain, judgement), cause);
     }
@@ -78,7 +78,7 @@ final class RefusedCertificate extends CertificateException {
     private static boolean isUnknownAuthority(Throwable failure) {
         if (failure instanceof CertPathValidatorException path) {
             Reason reason = path.getReason();
-            // Another authority of the same name, or an old key of it.
+            // An invalid signature indicates another CA with the same name, or an old key of the same CA.
             return reason == PKIXReason.NO_TRUST_ANCHOR || reason == BasicReason.INVALID_SIGNATURE;
         }
         return failure instanceof CertPathBuilderException;

@@ -12,9 +12,9 @@ import java.util.Set;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Which certificates are revoked (C23).
+ * The serial numbers of revoked certificates (C23).
  *
- * @param serials by the authority that issued the list
+ * @param serials keyed by the CA that issued the revocation list
  */
 record Revocations(Map<X500Principal, Set<BigInteger>> serials) {
     static final Revocations NONE = new Revocations(Map.of());
@@ -32,8 +32,8 @@ record Revocations(Map<X500Principal, Set<BigInteger>> serials) {
     }
 
     /**
-     * The lists of its own authority speak of a certificate: two authorities may give the same number. If there is none, all do,
-     * as in etcd, which has one list and does not ask whose it is.
+     * Looks up a certificate in the revocation lists of its issuer, because two CAs may assign the same serial number.
+     * If the issuer has no list, all lists apply, as in etcd, which has one list and does not check its issuer.
      */
     boolean contain(X509Certificate certificate) {
         BigInteger serial = certificate.getSerialNumber();

@@ -183,7 +183,7 @@ final class ArchiveExporter implements Exporter {
         if (unfinished.isPresent()) {
             return writerOf(unfinished.get());
         }
-        // If the operator has accepted an old copy of this cluster's archive, what that copy lacks is a gap.
+        // If the operator has accepted an old copy of this cluster's archive, the entries it lacks are a gap.
         Optional<History> parent = own.or(() -> catalogue.current().filter(this::mayBeOldCopy))
                 .filter(history -> (wasOpen && own.isPresent()) || continues(history, snapshot));
         Timeline timeline = Timeline.after(

@@ -34,14 +34,16 @@ final class OpenTimeline {
     private final Queue<ExportSnapshot> openSnapshots = new ConcurrentLinkedQueue<>();
     private final Object firstBaseLock = new Object();
 
-    /** Until it is stored. Guarded by its lock, which is held during the upload. */
+    /**
+     * The first base snapshot, until it is stored. Guarded by {@link #firstBaseLock}, which is held during the upload.
+     */
     private @Nullable ExportSnapshot firstBase;
 
     private volatile ExportPosition written;
     private volatile boolean recoverable;
     private volatile boolean closed;
 
-    /** What the requested snapshot is for. Background lane. */
+    /** Whether the requested snapshot is to be stored as a base snapshot, or only hashed. Background lane. */
     private boolean baseRequested;
 
     /** The objects that the last round has found damaged. Background lane. */

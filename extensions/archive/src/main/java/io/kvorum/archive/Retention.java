@@ -88,7 +88,7 @@ record Retention(Duration maxAge, long maxBytes) {
         return older;
     }
 
-    /** The last index at which a base snapshot still has a use for an object. */
+    /** The highest index of a base snapshot that still needs this object. */
     private static long neededUntil(ArchiveObject object) {
         return object.isSegment() ? object.last() - 1 : object.last();
     }

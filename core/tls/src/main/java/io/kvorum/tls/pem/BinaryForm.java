@@ -12,22 +12,25 @@ import java.util.List;
 import org.bouncycastle.asn1.ASN1InputStream;
 import org.bouncycastle.asn1.ASN1Primitive;
 
-/** Files in DER, as Windows and Java like to write them. */
+/** Detects and splits DER files, which Windows and Java tools often write. */
 public final class BinaryForm {
-    /** With it begins whatever a certificate, a key, a list or a store of all of them is. */
+    /** The ASN.1 tag that starts every certificate, key, revocation list and PKCS #12 key store. */
     private static final byte SEQUENCE = 0x30;
 
     private BinaryForm() {}
 
-    /** A text may begin with the same byte, a zero; but a length follows here: in more than one byte, or that of the file. */
+    /**
+     * Whether the content looks like DER. Text may start with the same byte, the digit 0, so the tag must be followed
+     * by a length that either uses the long form or matches the file size.
+     */
     public static boolean isOne(byte[] content) {
         return content.length > 2 && content[0] == SEQUENCE && (content[1] < 0 || content[1] == content.length - 2);
     }
 
     /**
-     * What follows one another in a file.
+     * Splits a file into its concatenated DER objects.
      *
-     * @throws IllegalArgumentException if there is something else, or one is cut off
+     * @throws IllegalArgumentException if the file contains other data or a truncated object
      */
     public static List<byte[]> parts(byte[] content) {
         List<byte[]> parts = new ArrayList<>();
@@ -44,7 +47,7 @@ public final class BinaryForm {
         }
     }
 
-    /** The command that writes such a file in PEM form. */
+    /** Returns the {@code openssl} command that converts the file to PEM. */
     public static String conversion(byte[] content, Path file) {
         String files = " -in " + file + " -out " + file + ".pem";
         try {

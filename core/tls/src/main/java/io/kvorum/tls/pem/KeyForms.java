@@ -24,7 +24,10 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
-/** Keys as OpenSSL, cfssl and Java write them. What is in the file counts, not what its label says, as in Go. */
+/**
+ * Parses keys written by OpenSSL, cfssl and Java. As in Go, the format is detected from the content, not from the PEM
+ * label.
+ */
 public final class KeyForms {
     private static final AlgorithmIdentifier RSA =
             new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
@@ -35,8 +38,8 @@ public final class KeyForms {
      * Reads a private key.
      *
      * @param encoded in DER
-     * @throws IllegalArgumentException if it is no key
-     * @throws GeneralSecurityException if Java does not know its kind
+     * @throws IllegalArgumentException if the bytes are not a key
+     * @throws GeneralSecurityException if Java does not support the key type
      */
     public static PrivateKey privateKey(byte[] encoded) throws GeneralSecurityException {
         try {
@@ -46,7 +49,10 @@ public final class KeyForms {
         }
     }
 
-    /** PKCS #8 names the algorithm behind the version; PKCS #1 has a number there, SEC 1 the key itself. */
+    /**
+     * The field after the version identifies the format: it is the algorithm in PKCS #8, an integer in PKCS #1, and the
+     * key itself in SEC 1.
+     */
     private static PrivateKeyInfo form(byte[] encoded) throws IOException {
         ASN1Sequence parts = ASN1Sequence.getInstance(encoded);
         ASN1Encodable second = parts.size() < 2 ? null : parts.getObjectAt(1);
@@ -64,8 +70,8 @@ public final class KeyForms {
      * Reads a public key.
      *
      * @param encoded in DER
-     * @throws IllegalArgumentException if it is no key
-     * @throws GeneralSecurityException if Java does not know its kind
+     * @throws IllegalArgumentException if the bytes are not a key
+     * @throws GeneralSecurityException if Java does not support the key type
      */
     public static PublicKey publicKey(byte[] encoded) throws GeneralSecurityException {
         ASN1Sequence parts = ASN1Sequence.getInstance(encoded);
@@ -84,7 +90,9 @@ public final class KeyForms {
         return new JcaPEMKeyConverter().getPublicKey(info);
     }
 
-    /** The public key that a private one has with it; empty if it has none. */
+    /**
+     * Extracts the public key from an RSA or EC private key. Empty for other types, or if the key does not include it.
+     */
     public static Optional<PublicKey> publicHalf(byte[] encoded) throws GeneralSecurityException {
         if (privateKey(encoded) instanceof RSAPrivateCrtKey rsa) {
             return Optional.of(KeyFactory.getInstance("RSA")

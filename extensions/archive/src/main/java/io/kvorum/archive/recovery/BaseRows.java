@@ -35,7 +35,7 @@ final class BaseRows extends FilterInputStream {
         } catch (NoSuchFileException deleted) {
             throw new ArchiveException("object " + base.name() + " is missing", deleted);
         } catch (RuntimeException failure) {
-            // A storage may wrap what the rows throw.
+            // The storage may wrap exceptions thrown while it reads the rows.
             for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
                 if (cause instanceof ArchiveException damaged) {
                     throw damaged;

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the state to the end of the archive. It applies the log while it can, and loads a base snapshot after a gap or when retention has
- * deleted the entries it needs. It never goes back, and never follows a restored cluster that has. One thread; blocks.
+ * Advances the state to the end of the archive. It applies the log while it can, and loads a base snapshot after a gap
+ * or when retention has deleted the entries it needs. It never rolls the state back, and never follows a cluster that
+ * was restored to an earlier state. One thread; blocks.
  */
 final class Follower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -53,7 +54,7 @@ final class Follower implements AutoCloseable {
         this.savedNanoseconds = clock.nanoseconds();
     }
 
-    /** The position up to which the archive has been read; empty before the standby has found its place. */
+    /** The position up to which the archive has been read; empty until the standby has selected a timeline. */
     Optional<ExportPosition> position() {
         return Optional.ofNullable(source).map(current -> current.log().position());
     }

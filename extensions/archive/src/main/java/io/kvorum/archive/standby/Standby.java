@@ -36,7 +36,10 @@ final class Standby implements Consensus {
     private static final String REASON = "this server is a standby: it serves only serializable reads and watches";
     private static final ProposalFailure REFUSED = new ProposalFailure.Dropped(REASON);
 
-    /** Stands for the archive. Clients that require a leader would otherwise cancel their watches. */
+    /**
+     * A placeholder leader that represents the archive. Clients that require a leader would otherwise cancel their
+     * watches.
+     */
     private static final MemberId LEADER = new MemberId(-1);
 
     /** Base snapshots are searched after this many polls that found nothing. */
@@ -55,7 +58,7 @@ final class Standby implements Consensus {
     private volatile List<String> troubles = List.of();
     private volatile long lastWriteMilliseconds;
 
-    /** When the standby last had everything that the archive had. */
+    /** When the standby was last caught up with the archive. */
     private volatile long currentMilliseconds;
 
     private int idlePolls;
@@ -98,7 +101,7 @@ final class Standby implements Consensus {
     private void poll(Follower follower, BlockingMachine blocking) {
         try {
             Duration pause = catchUp(follower, blocking);
-            // Not before it has caught up or failed to, so that clients do not see the state go back after a restart.
+            // Serve only after the first catch-up attempt, so that clients do not see older state after a restart.
             if (!serving && blocking.applied().index() > 0) {
                 blocking.announceLeader(LEADER);
                 serving = true;

@@ -47,7 +47,7 @@ public interface ObjectStore extends AutoCloseable {
     InputStream get(String name) throws IOException;
 
     /**
-     * Reads small objects, in the order of their names in the list. A distant store overlaps the requests.
+     * Reads small objects, in the order of their names in the list. A remote store sends requests concurrently.
      *
      * @throws NoSuchFileException if one does not exist
      */
@@ -66,7 +66,7 @@ public interface ObjectStore extends AutoCloseable {
      *
      * @param prefix of the names; ends with a slash
      * @param after only greater names are listed; need not be a valid name, and is empty for the first page
-     * @return as many objects as the store likes; empty only if there are no more
+     * @return a page whose size the store chooses; empty only if there are no more
      */
     List<Listed> listPage(String prefix, String after) throws IOException;
 
@@ -84,7 +84,7 @@ public interface ObjectStore extends AutoCloseable {
     /** Deletes an object if it exists. */
     void delete(String name) throws IOException;
 
-    /** Deletes objects in any order. A distant store overlaps the requests. */
+    /** Deletes objects in any order. A remote store sends requests concurrently. */
     default void deleteAll(List<String> names) throws IOException {
         for (String name : names) {
             delete(name);

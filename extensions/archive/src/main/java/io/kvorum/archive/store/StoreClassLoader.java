@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Isolates a store plug-in and its libraries. The server's plug-in class loader does not serve here: it hides this package, and the
- * command-line tools do not have it.
+ * Isolates a store plug-in and its libraries. The server's plug-in class loader cannot be used: it hides this package,
+ * and the command-line tools do not have it.
  */
 final class StoreClassLoader extends URLClassLoader {
     static {

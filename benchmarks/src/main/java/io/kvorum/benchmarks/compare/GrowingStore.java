@@ -63,7 +63,7 @@ final class GrowingStore implements Trial {
                 Measurement filling = fill(server, Workload.batchFill(stored, size), batches);
                 stored = size;
                 String keys = label(size);
-                results.add(new Result("fill" + keys, told(filling)));
+                results.add(new Result("fill" + keys, figuresOf(filling)));
                 results.add(new Result("get1000" + keys, load(server, Workload.bulkGets(1000, 100, size))));
                 results.add(new Result("range10000" + keys, load(server, Workload.ranges(RANGE_KEYS, 8, 4))));
                 Map<Figure, Double> puts = load(server, Workload.puts(1000, 100, PUT_KEYS));
@@ -103,11 +103,11 @@ final class GrowingStore implements Trial {
         try (LoadConnections connections = server.connect(workload.connections())) {
             // Warm-up run: at each size the server has just started, and the JIT compiler is still busy.
             new Driver(connections, server.pids()).closedLoop(workload, Long.MAX_VALUE, seconds);
-            return told(new Driver(connections, server.pids()).closedLoop(workload, Long.MAX_VALUE, seconds));
+            return figuresOf(new Driver(connections, server.pids()).closedLoop(workload, Long.MAX_VALUE, seconds));
         }
     }
 
-    private static Map<Figure, Double> told(Measurement measured) {
+    private static Map<Figure, Double> figuresOf(Measurement measured) {
         return Figure.of(measured, Figure.RATE, Figure.P50, Figure.P99, Figure.CPU, Figure.FAILURES);
     }
 
@@ -138,7 +138,7 @@ final class GrowingStore implements Trial {
     /** Puts spread over the whole key space: the worst case for checkpoints, and therefore for recovery. */
     private Map<Figure, Double> scattered(MeasuredServer server, long size) throws InterruptedException {
         Workload puts = Workload.bulkPuts(1000, 100, size);
-        Map<Figure, Double> figures = told(drive(server, puts, Long.MAX_VALUE, SCATTERED_LOADS * seconds));
+        Map<Figure, Double> figures = figuresOf(drive(server, puts, Long.MAX_VALUE, SCATTERED_LOADS * seconds));
         figures.put(Figure.RECOVERY, secondsOfRecovery(server, server.members().get(0)));
         figures.put(Figure.RESIDENT, mebibytes(ResidentMemory.of(server.pids()).bytes()));
         return figures;

@@ -10,12 +10,12 @@ final class DiskUsage {
 
     static long bytes(Path directory) {
         try {
-            Process counting = new ProcessBuilder("du", "-sk", directory.toString())
+            Process du = new ProcessBuilder("du", "-sk", directory.toString())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            String answer = new String(counting.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             // The exit status is ignored: du reports an error if files are deleted during the scan.
-            return Long.parseLong(answer.split("\\s", 2)[0]) * 1024;
+            return Long.parseLong(output.split("\\s", 2)[0]) * 1024;
         } catch (IOException | NumberFormatException unknown) {
             throw new IllegalStateException("du does not count " + directory, unknown);
         }

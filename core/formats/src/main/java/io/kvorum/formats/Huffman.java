@@ -21,23 +21,23 @@ public final class Huffman {
     /** For each code length, the first code and the index of its symbol in {@link #BYTES}. */
     private static final int[] FIRST = new int[LONGEST + 2];
 
-    private static final int[] PLACE = new int[LONGEST + 2];
+    private static final int[] OFFSET = new int[LONGEST + 2];
 
     private static final byte[] BYTES = new byte[LENGTHS.length()];
 
     static {
-        int place = 0;
+        int offset = 0;
         int word = 0;
         for (int bits = 1; bits <= LONGEST; bits++) {
             word <<= 1;
             FIRST[bits] = word;
-            PLACE[bits] = place;
+            OFFSET[bits] = offset;
             for (int symbol = 0; symbol < LENGTHS.length(); symbol++) {
                 if (LENGTHS.charAt(symbol) - 'A' + 5 == bits) {
                     for (int rest = 0; bits <= SHORT && rest < 1 << SHORT - bits; rest++) {
                         BY_PREFIX[(word << SHORT - bits) + rest] = (short) (bits << 8 | symbol);
                     }
-                    BYTES[place++] = (byte) symbol;
+                    BYTES[offset++] = (byte) symbol;
                     word++;
                 }
             }
@@ -74,11 +74,11 @@ public final class Huffman {
                 if (next == 0xff) {
                     return new String(text, 0, size, charset);
                 }
-                throw broken();
+                throw invalidCode();
             } else {
                 int longer = lengthOfLongWord(ahead, bits);
                 int word = (int) (ahead >> bits - longer) & (1 << longer) - 1;
-                text[size++] = BYTES[PLACE[longer] + word - FIRST[longer]];
+                text[size++] = BYTES[OFFSET[longer] + word - FIRST[longer]];
                 bits -= longer;
             }
         }
@@ -87,15 +87,15 @@ public final class Huffman {
     private static int lengthOfLongWord(long ahead, int bits) {
         for (int length = SHORT + 1; length <= Math.min(bits, LONGEST); length++) {
             int word = (int) (ahead >> bits - length) & (1 << length) - 1;
-            int words = (length == LONGEST ? BYTES.length : PLACE[length + 1]) - PLACE[length];
+            int words = (length == LONGEST ? BYTES.length : OFFSET[length + 1]) - OFFSET[length];
             if (word - FIRST[length] < words) {
                 return length;
             }
         }
-        throw broken();
+        throw invalidCode();
     }
 
-    private static IllegalArgumentException broken() {
+    private static IllegalArgumentException invalidCode() {
         return new IllegalArgumentException("invalid Huffman code");
     }
 }

@@ -35,7 +35,7 @@ public record PemText(String text) {
             return label.equals("X509 CRL");
         }
 
-        private boolean matters() {
+        private boolean isKnownType() {
             return isCertificate() || isPrivateKey() || isPublicKey() || isRevocationList();
         }
 
@@ -78,13 +78,13 @@ public record PemText(String text) {
             if (end >= 0 && end < content) {
                 end = text.indexOf(END, content);
             }
-            Block cut = new Block(text.substring(begin + BEGIN.length(), body), "");
-            boolean whole =
-                    end >= 0 && (next < 0 || end < next) && text.startsWith(cut.label() + DASHES, end + END.length());
-            if (whole) {
-                blocks.add(new Block(cut.label(), text.substring(content, end)));
-            } else if (cut.matters()) {
-                throw new IllegalArgumentException("the last line is missing (-----END " + cut.label() + "-----)");
+            Block empty = new Block(text.substring(begin + BEGIN.length(), body), "");
+            boolean complete =
+                    end >= 0 && (next < 0 || end < next) && text.startsWith(empty.label() + DASHES, end + END.length());
+            if (complete) {
+                blocks.add(new Block(empty.label(), text.substring(content, end)));
+            } else if (empty.isKnownType()) {
+                throw new IllegalArgumentException("the last line is missing (-----END " + empty.label() + "-----)");
             }
             begin = next;
         }

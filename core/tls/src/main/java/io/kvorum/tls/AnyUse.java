@@ -25,10 +25,10 @@ final class AnyUse extends X509Certificate {
     private static final long serialVersionUID = 1L;
     private static final String NETSCAPE_TYPE = "2.16.840.1.113730.1.1";
 
-    private final X509Certificate whole;
+    private final X509Certificate delegate;
 
-    private AnyUse(X509Certificate whole) {
-        this.whole = whole;
+    private AnyUse(X509Certificate delegate) {
+        this.delegate = delegate;
     }
 
     /** Returns the chain with these two extensions hidden in its leaf certificate. */
@@ -36,9 +36,9 @@ final class AnyUse extends X509Certificate {
         if (chain.length == 0 || chain[0].getKeyUsage() == null && chain[0].getExtensionValue(NETSCAPE_TYPE) == null) {
             return chain;
         }
-        X509Certificate[] eased = chain.clone();
-        eased[0] = new AnyUse(chain[0]);
-        return eased;
+        X509Certificate[] wrapped = chain.clone();
+        wrapped[0] = new AnyUse(chain[0]);
+        return wrapped;
     }
 
     @Override
@@ -48,142 +48,142 @@ final class AnyUse extends X509Certificate {
 
     @Override
     public byte[] getExtensionValue(String oid) {
-        return oid.equals(NETSCAPE_TYPE) ? null : whole.getExtensionValue(oid);
+        return oid.equals(NETSCAPE_TYPE) ? null : delegate.getExtensionValue(oid);
     }
 
     @Override
     public Set<String> getCriticalExtensionOIDs() {
-        return whole.getCriticalExtensionOIDs();
+        return delegate.getCriticalExtensionOIDs();
     }
 
     @Override
     public Set<String> getNonCriticalExtensionOIDs() {
-        return whole.getNonCriticalExtensionOIDs();
+        return delegate.getNonCriticalExtensionOIDs();
     }
 
     @Override
     public boolean hasUnsupportedCriticalExtension() {
-        return whole.hasUnsupportedCriticalExtension();
+        return delegate.hasUnsupportedCriticalExtension();
     }
 
     @Override
     public void checkValidity() throws CertificateExpiredException, CertificateNotYetValidException {
-        whole.checkValidity();
+        delegate.checkValidity();
     }
 
     @Override
     public void checkValidity(Date date) throws CertificateExpiredException, CertificateNotYetValidException {
-        whole.checkValidity(date);
+        delegate.checkValidity(date);
     }
 
     @Override
     public int getVersion() {
-        return whole.getVersion();
+        return delegate.getVersion();
     }
 
     @Override
     public BigInteger getSerialNumber() {
-        return whole.getSerialNumber();
+        return delegate.getSerialNumber();
     }
 
     @Override
     @Deprecated
     public Principal getIssuerDN() {
-        return whole.getIssuerDN();
+        return delegate.getIssuerDN();
     }
 
     @Override
     public X500Principal getIssuerX500Principal() {
-        return whole.getIssuerX500Principal();
+        return delegate.getIssuerX500Principal();
     }
 
     @Override
     @Deprecated
     public Principal getSubjectDN() {
-        return whole.getSubjectDN();
+        return delegate.getSubjectDN();
     }
 
     @Override
     public X500Principal getSubjectX500Principal() {
-        return whole.getSubjectX500Principal();
+        return delegate.getSubjectX500Principal();
     }
 
     @Override
     public Date getNotBefore() {
-        return whole.getNotBefore();
+        return delegate.getNotBefore();
     }
 
     @Override
     public Date getNotAfter() {
-        return whole.getNotAfter();
+        return delegate.getNotAfter();
     }
 
     @Override
     public byte[] getTBSCertificate() throws CertificateEncodingException {
-        return whole.getTBSCertificate();
+        return delegate.getTBSCertificate();
     }
 
     @Override
     public byte[] getSignature() {
-        return whole.getSignature();
+        return delegate.getSignature();
     }
 
     @Override
     public String getSigAlgName() {
-        return whole.getSigAlgName();
+        return delegate.getSigAlgName();
     }
 
     @Override
     public String getSigAlgOID() {
-        return whole.getSigAlgOID();
+        return delegate.getSigAlgOID();
     }
 
     @Override
     public byte[] getSigAlgParams() {
-        return whole.getSigAlgParams();
+        return delegate.getSigAlgParams();
     }
 
     @Override
     public boolean[] getIssuerUniqueID() {
-        return whole.getIssuerUniqueID();
+        return delegate.getIssuerUniqueID();
     }
 
     @Override
     public boolean[] getSubjectUniqueID() {
-        return whole.getSubjectUniqueID();
+        return delegate.getSubjectUniqueID();
     }
 
     @Override
     public int getBasicConstraints() {
-        return whole.getBasicConstraints();
+        return delegate.getBasicConstraints();
     }
 
     @Override
     public byte[] getEncoded() throws CertificateEncodingException {
-        return whole.getEncoded();
+        return delegate.getEncoded();
     }
 
     @Override
     public void verify(PublicKey key)
             throws CertificateException, NoSuchAlgorithmException, InvalidKeyException, NoSuchProviderException,
                     SignatureException {
-        whole.verify(key);
+        delegate.verify(key);
     }
 
     @Override
     public void verify(PublicKey key, String provider)
             throws CertificateException, NoSuchAlgorithmException, InvalidKeyException, NoSuchProviderException,
                     SignatureException {
-        whole.verify(key, provider);
+        delegate.verify(key, provider);
     }
 
     @Override
     public PublicKey getPublicKey() {
-        return whole.getPublicKey();
+        return delegate.getPublicKey();
     }
 
     @Override
     public String toString() {
-        return whole.toString();
+        return delegate.toString();
     }
 }

@@ -20,10 +20,10 @@ final class RefusedCertificate extends CertificateException {
     /** Names are truncated because the peer controls them and they are logged. */
     private static final int NAME_MAX = 200;
 
-    private RefusedCertificate(X509Certificate shown, String reason, Throwable cause) {
+    private RefusedCertificate(X509Certificate presented, String reason, Throwable cause) {
         super(
-                "certificate " + name(shown.getSubjectX500Principal()) + " issued by "
-                        + name(shown.getIssuerX500Principal()) + ": " + reason,
+                "certificate " + name(presented.getSubjectX500Principal()) + " issued by "
+                        + name(presented.getIssuerX500Principal()) + ": " + reason,
                 cause);
     }
 
@@ -33,26 +33,26 @@ final class RefusedCertificate extends CertificateException {
     }
 
     /** The peer's certificate, or a CA certificate in its chain, is on a revocation list (C23). */
-    static RefusedCertificate revoked(X509Certificate shown, X509Certificate revoked) {
+    static RefusedCertificate revoked(X509Certificate presented, X509Certificate revoked) {
         String reason =
                 "transport: certificate serial " + revoked.getSerialNumber().toString(16) + " revoked";
         return new RefusedCertificate(
-                shown, reason, new CertPathValidatorException(reason, null, null, -1, BasicReason.REVOKED));
+                presented, reason, new CertPathValidatorException(reason, null, null, -1, BasicReason.REVOKED));
     }
 
     /** The certificate violates a {@link CertificateRule}. */
-    static RefusedCertificate byRule(X509Certificate shown, CertificateException broken) {
-        return new RefusedCertificate(shown, broken.getMessage(), null);
+    static RefusedCertificate byRule(X509Certificate presented, CertificateException violation) {
+        return new RefusedCertificate(presented, violation.getMessage(), null);
     }
 
     /** The chain has no trusted CA, or is not valid for this usage, time or host. */
-    static RefusedCertificate byAuthorities(X509Certificate[] chain, CertificateException judgement) {
+    static RefusedCertificate byAuthorities(X509Certificate[] chain, CertificateException rejection) {
         // Java sends the specific alert for a path validation failure only if that exception is the direct cause.
-        Throwable cause = judgement.getCause() instanceof CertPathValidatorException path ? path : judgement;
-        return new RefusedCertificate(chain[0], reason(chain, judgement), cause);
+        Throwable cause = rejection.getCause() instanceof CertPathValidatorException path ? path : rejection;
+        return new RefusedCertificate(chain[0], reason(chain, rejection), cause);
     }
 
-    private static String reason(X509Certificate[] chain, CertificateException judgement) {
+    private static String reason(X509Certificate[] chain, CertificateException rejection) {
         Instant now = Instant.now();
         for (int i = 0; i < chain.length; i++) {
             X509Certificate certificate = chain[i];
@@ -65,7 +65,7 @@ final class RefusedCertificate extends CertificateException {
                         + certificate.getNotBefore().toInstant();
             }
         }
-        Throwable root = judgement;
+        Throwable root = rejection;
         while (root.getCause() != null) {
             if (isUnknownAuthority(root)) {
                 break;

@@ -43,7 +43,7 @@ public final class KeyForms {
      */
     public static PrivateKey privateKey(byte[] encoded) throws GeneralSecurityException {
         try {
-            return new JcaPEMKeyConverter().getPrivateKey(form(encoded));
+            return new JcaPEMKeyConverter().getPrivateKey(toPkcs8(encoded));
         } catch (IOException unknown) {
             throw new InvalidKeySpecException("Java does not support its key type", unknown);
         }
@@ -53,7 +53,7 @@ public final class KeyForms {
      * The field after the version identifies the format: it is the algorithm in PKCS #8, an integer in PKCS #1, and the
      * key itself in SEC 1.
      */
-    private static PrivateKeyInfo form(byte[] encoded) throws IOException {
+    private static PrivateKeyInfo toPkcs8(byte[] encoded) throws IOException {
         ASN1Sequence parts = ASN1Sequence.getInstance(encoded);
         ASN1Encodable second = parts.size() < 2 ? null : parts.getObjectAt(1);
         if (second instanceof ASN1OctetString) {
@@ -99,14 +99,14 @@ public final class KeyForms {
                     .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent())));
         }
         try {
-            PrivateKeyInfo info = form(encoded);
+            PrivateKeyInfo info = toPkcs8(encoded);
             AlgorithmIdentifier algorithm = info.getPrivateKeyAlgorithm();
-            ASN1BitString half = algorithm.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)
+            ASN1BitString publicBits = algorithm.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)
                     ? ECPrivateKey.getInstance(info.parsePrivateKey()).getPublicKey()
                     : null;
-            return half == null
+            return publicBits == null
                     ? Optional.empty()
-                    : Optional.of(publicKey(new SubjectPublicKeyInfo(algorithm, half.getBytes())));
+                    : Optional.of(publicKey(new SubjectPublicKeyInfo(algorithm, publicBits.getBytes())));
         } catch (IOException damaged) {
             throw new InvalidKeySpecException("it is damaged", damaged);
         }

@@ -7,19 +7,19 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Credentials for a gRPC channel whose TLS is Java's own. gRPC prefers a native library that cannot verify signatures of the curve
- * P-521, and those are what etcd and Kvorum make for themselves with {@code --auto-tls}. A transport that has gRPC's channels serves
- * these credentials; {@code Grpc.newChannelBuilder} finds it. Immutable.
+ * Credentials for a gRPC channel that uses the JDK's TLS implementation. gRPC prefers a native library that cannot
+ * verify P-521 signatures, which etcd and Kvorum use for the certificates of {@code --auto-tls}. A transport that
+ * provides gRPC channels supports these credentials; {@code Grpc.newChannelBuilder} finds it. Immutable.
  */
 public final class JavaTlsCredentials extends ChannelCredentials {
     private final X509ExtendedTrustManager trustManager;
     private final Optional<X509ExtendedKeyManager> keyManager;
 
     /**
-     * For one channel or several.
+     * Creates credentials, which several channels may share.
      *
-     * @param trustManager judges the server
-     * @param keyManager has the certificate that the server is shown; empty for none
+     * @param trustManager verifies the server's certificate
+     * @param keyManager provides the client certificate; empty for none
      */
     public JavaTlsCredentials(X509ExtendedTrustManager trustManager, Optional<X509ExtendedKeyManager> keyManager) {
         this.trustManager = Objects.requireNonNull(trustManager);
@@ -34,7 +34,7 @@ public final class JavaTlsCredentials extends ChannelCredentials {
         return keyManager;
     }
 
-    /** There are no tokens in it. */
+    /** Returns this object, which has no bearer tokens. */
     @Override
     public ChannelCredentials withoutBearerTokens() {
         return this;

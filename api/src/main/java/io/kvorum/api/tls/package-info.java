@@ -1,2 +1,2 @@
-/** TLS towards other clusters, for clients of gRPC within the server. */
+/** TLS for the server's gRPC clients that connect to other clusters. */
 package io.kvorum.api.tls;

@@ -4,10 +4,10 @@ import io.kvorum.api.CallMemory;
 import io.kvorum.spi.runtime.MemoryBudget;
 
 /**
- * The memory of one call as a share of {@link io.kvorum.spi.runtime.NodeRuntime#clientMemory()}: what a transport returns by
- * {@link io.kvorum.api.RequestContext#memory()}. The transport takes what the request needs, the service what it needs for the
- * answer; {@link #leave} reduces both to the answer itself, and {@link #end} gives back whatever is left, also what the service
- * never returned. Any thread; nothing blocks.
+ * One call's share of {@link io.kvorum.spi.runtime.NodeRuntime#clientMemory()}, which a transport returns from
+ * {@link io.kvorum.api.RequestContext#memory()}. The transport reserves memory for the request, and the service for the
+ * response. {@link #leave} reduces the reservation to the size of the response, and {@link #end} releases the rest,
+ * including memory that the service never released. Thread-safe; no method blocks.
  */
 public final class BudgetedCallMemory implements CallMemory {
     private final MemoryBudget budget;
@@ -26,10 +26,10 @@ public final class BudgetedCallMemory implements CallMemory {
     }
 
     /**
-     * Takes a small amount, which need not wait for large ones.
+     * Reserves a small amount without queuing behind large reservations.
      *
-     * @param together what the calls of the same client have in all
-     * @return false if there is no room; nothing was taken then
+     * @param together the total bytes reserved by the calls of the same client
+     * @return false if the budget is exhausted, in which case nothing is reserved
      */
     public boolean takeSmall(long bytes, long together) {
         return budget.tryTakeSmall(bytes, together) && keep(bytes);
@@ -74,7 +74,7 @@ public final class BudgetedCallMemory implements CallMemory {
         }
     }
 
-    /** Notes what was taken, or gives it back if the service needs nothing more. */
+    /** Records a reservation, or releases it if the call has already responded or ended. */
     private boolean keep(long bytes) {
         synchronized (this) {
             if (!answered) {
@@ -98,10 +98,11 @@ public final class BudgetedCallMemory implements CallMemory {
     }
 
     /**
-     * The only answer is about to be sent: the call keeps exactly so much until {@link #end}, and the service gets no more. What
-     * it did not take for the answer is taken now, room or not, because the answer exists. Without effect after the first time.
+     * Called just before the call's single response is sent. The call keeps exactly {@code bytes} until {@link #end},
+     * and the service can reserve no more. Any shortfall is reserved now, even beyond the budget, because the response
+     * is already in memory. Only the first call has an effect.
      *
-     * @param bytes what the answer takes while it waits for its client
+     * @param bytes the memory that the response occupies until the client has read it
      */
     public void leave(long bytes) {
         long more;
@@ -121,7 +122,7 @@ public final class BudgetedCallMemory implements CallMemory {
         stopWaiting();
     }
 
-    /** The answer has left, or the client has gone: gives everything back. May be repeated. */
+    /** Releases all memory, once the response is sent or the client has disconnected. Idempotent. */
     public void end() {
         long rest;
         synchronized (this) {

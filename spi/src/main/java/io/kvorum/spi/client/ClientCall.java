@@ -10,11 +10,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One call of a client as its service sees it, for transports that need no context of their own. It has cancellation and memory;
- * deadline, token and the rest are absent until a subclass overrides the method.
+ * A client call as its service sees it, for transports that need no context class of their own. It supports
+ * cancellation and memory accounting; the deadline, the token and other metadata are absent unless a subclass overrides
+ * their methods.
  *
- * <p>The transport makes one for each request, and calls {@link #end} when the answer has left or {@link #cancel} when nobody waits
- * for it any more. Any thread.
+ * <p>The transport creates one per request, and calls {@link #end} when the response has been sent or {@link #cancel}
+ * when the client no longer waits for it. Thread-safe.
  */
 public class ClientCall implements RequestContext {
     private final BudgetedCallMemory memory;
@@ -24,9 +25,9 @@ public class ClientCall implements RequestContext {
     private final AtomicBoolean over = new AtomicBoolean();
 
     /**
-     * @param budget that of the node, {@link io.kvorum.spi.runtime.NodeRuntime#clientMemory()}
-     * @param peerAddress as of {@link #peerAddress()}
-     * @param homeExecutor as of {@link #homeExecutor()}
+     * @param budget the node's {@link io.kvorum.spi.runtime.NodeRuntime#clientMemory()}
+     * @param peerAddress see {@link #peerAddress()}
+     * @param homeExecutor see {@link #homeExecutor()}
      */
     public ClientCall(MemoryBudget budget, String peerAddress, Executor homeExecutor) {
         this.memory = new BudgetedCallMemory(budget);
@@ -35,8 +36,8 @@ public class ClientCall implements RequestContext {
     }
 
     /**
-     * The client gave the call up, its deadline has passed, or the connection has gone: tells the service, and gives the memory back.
-     * Without effect on a call that has ended.
+     * Notifies the service and releases the memory, when the client cancels, the deadline expires or the connection
+     * closes. No effect on a call that has ended.
      */
     public final void cancel() {
         if (!over.getAndSet(true)) {
@@ -46,7 +47,7 @@ public class ClientCall implements RequestContext {
         }
     }
 
-    /** The answer has left: gives the memory back. Without effect on a call that was cancelled. */
+    /** Releases the memory once the response is sent. No effect on a cancelled call. */
     public final void end() {
         if (!over.getAndSet(true)) {
             memory.end();

@@ -14,12 +14,12 @@ final class NumberText {
 
     private NumberText() {}
 
-    /** A number that has 64 bits, but no sign in etcd, is the largest one here. */
+    /** A value that fits only etcd's unsigned 64-bit type is clamped to {@link Long#MAX_VALUE}. */
     static long parse(String text) {
         if (PLAIN.matcher(text).matches()) {
             return Long.parseLong(text);
         }
-        // The pattern takes a place on the stack for each digit.
+        // Check the length first: the matcher recurses for each digit and could overflow the stack.
         if (text.length() > LENGTH_MAX || !ANY.matcher(text).matches()) {
             throw new IllegalArgumentException("must be a whole number");
         }

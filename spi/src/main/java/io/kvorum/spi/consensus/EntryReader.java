@@ -3,15 +3,19 @@ package io.kvorum.spi.consensus;
 import io.kvorum.spi.Experimental;
 import io.kvorum.spi.wal.RecordVisitor;
 
-/** Takes the records of a log, one after the other, and hands over the entries in them. Made by {@link ConsensusFactory}. One thread. */
+/**
+ * Reads the records of a log in order and emits the entries that they contain. Created by {@link ConsensusFactory}. Not
+ * thread-safe.
+ */
 @Experimental
 public interface EntryReader extends RecordVisitor {
     /**
-     * There are no more records. Hands over the last entries: those that no record calls committed. In a cluster of one member each of
-     * them was, or would be at the next start; others may have overruled them.
+     * Signals the end of the log, and emits the remaining entries, which no record marks as committed. In a
+     * single-member cluster they were committed, or would be at the next start; in a larger one, another leader may
+     * have overwritten them.
      */
     void end();
 
-    /** The index up to which the records so far call entries committed. */
+    /** The highest index that the records read so far mark as committed. */
     long committed();
 }

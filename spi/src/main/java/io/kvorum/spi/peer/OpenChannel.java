@@ -2,9 +2,9 @@ package io.kvorum.spi.peer;
 
 import java.util.Arrays;
 
-/** The channels whose calls are answered to strangers, too (PEER-4): a member asks there before it knows its cluster. */
+/** The channels that also accept calls from non-members (PEER-4). A member uses them before it knows its cluster. */
 public enum OpenChannel {
-    /** Who belongs to the cluster. */
+    /** Lists the cluster's members. */
     MEMBERS("members"),
 
     /** Which versions a member knows. */
@@ -16,12 +16,12 @@ public enum OpenChannel {
         this.channel = channel;
     }
 
-    /** The name under which {@link PeerTransport#channel} knows it. */
+    /** The name to pass to {@link PeerTransport#channel}. */
     public String channel() {
         return channel;
     }
 
-    /** Whether strangers may call a channel of this name; all others are for members only. */
+    /** Whether non-members may call the channel with this name; all other channels are for members only. */
     public static boolean isOpen(String channel) {
         return Arrays.stream(values()).anyMatch(open -> open.channel.equals(channel));
     }

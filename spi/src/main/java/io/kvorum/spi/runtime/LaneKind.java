@@ -1,22 +1,23 @@
 package io.kvorum.spi.runtime;
 
-/** What the tasks of a lane do. Thread and priority follow from it; in simulation nothing does. */
+/** The kind of work on a lane. It determines the lane's thread and priority, and is ignored in simulation. */
 public enum LaneKind {
-    /** Calls of clients pass it. Its tasks compute and never wait; on small machines such lanes share a thread. */
+    /** On the path of client calls. Tasks never block; on small machines, such lanes share a thread. */
     CALLS,
 
-    /** Short tasks beside the calls, such as timeouts, on the same thread as these. They never wait either. */
+    /** Short housekeeping tasks, such as timeouts, on the same thread as the calls. They never block either. */
     UPKEEP,
 
     /**
-     * Makes a log durable, for which calls wait, on a thread of its own. On small machines that thread runs the lanes of the two kinds
-     * above while it has nothing to write, so that a single write wakes no other thread.
+     * Syncs a log, which calls wait for, on a dedicated thread. On small machines that thread also runs the
+     * {@link #CALLS} and {@link #UPKEEP} lanes while it has nothing to write, so that a single write wakes no other
+     * thread.
      */
     LOG,
 
-    /** May wait, for a disk or for others, on a thread of its own. */
+    /** Tasks may block, for example on disk I/O. Has a dedicated thread. */
     WAITING,
 
-    /** The same for what nobody waits for: its thread has a lower priority, where the JVM passes priorities on. */
+    /** Like {@link #WAITING}, for background work. Its thread has a lower priority, if the JVM applies priorities. */
     BACKGROUND
 }

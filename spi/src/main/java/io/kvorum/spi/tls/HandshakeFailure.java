@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
- * Why a TLS handshake failed, for people: Java and native libraries tell it in words of their own, and bury it in causes. The
- * same for all who speak TLS, so that a log reads alike whatever did the work.
+ * Explains a failed TLS handshake to the operator. The JDK and native libraries use different messages and nest them in
+ * exception causes. All TLS clients and servers use this class, so that the log reads the same with any TLS provider.
  */
 public final class HandshakeFailure {
-    /** An alert of the other side, as Java and as BoringSSL write it. */
+    /** Matches an alert from the peer, in the formats of the JDK and of BoringSSL. */
     private static final Pattern ALERT =
             Pattern.compile("(?:[Ff]atal alert: |\\b(?:TLSV1|SSLV3)_(?:ALERT_)?)([A-Za-z0-9_]+)");
 
@@ -46,13 +46,13 @@ public final class HandshakeFailure {
                     "no_application_protocol",
                     "the other side does not support the requested application protocol (ALPN)"));
 
-    /** What the libraries say of this side's own view, by a part of their texts. */
+    /** Failures detected on this side, keyed by a substring of the library's message. */
     private static final Map<String, String> OWN = Map.ofEntries(
             Map.entry("PEER_DID_NOT_RETURN_A_CERTIFICATE", "the other side presented no usable certificate"),
             Map.entry("Empty client certificate chain", "the other side presented no usable certificate"),
             Map.entry(
                     "KEY_USAGE_BIT_INCORRECT", "the key usage of the other side's certificate lacks digitalSignature"),
-            // What comes then is not encrypted, where only encrypted records are expected.
+            // The peer sent a plaintext record where only encrypted ones are expected.
             Map.entry("BAD_PACKET_LENGTH", "the other side aborted the handshake"),
             Map.entry("Insufficient buffer remaining for AEAD", "the other side aborted the handshake"),
             Map.entry("UNSUPPORTED_PROTOCOL", "the two sides have no TLS version in common"),
@@ -68,9 +68,9 @@ public final class HandshakeFailure {
     /**
      * The reason in one sentence, without a line break or a full stop.
      *
-     * @param failure of a connection or call; its causes are looked at, too
-     * @param shown the certificate that this side shows, to be named if the other one refused it; none if that does not matter
-     * @return empty if it has nothing to do with TLS
+     * @param failure of a connection or call; its causes are also examined
+     * @param shown this side's certificate, which the reason names if the peer rejected it; optional
+     * @return empty if the failure is unrelated to TLS
      */
     public static Optional<String> reason(Throwable failure, X509Certificate... shown) {
         Set<Throwable> chain = new LinkedHashSet<>();
@@ -78,7 +78,7 @@ public final class HandshakeFailure {
         while (next != null && chain.add(next)) {
             next = next.getCause();
         }
-        // A certificate that this side has judged is the most exact reason that there can be; the outer ones name it.
+        // A local certificate check gives the most precise reason; the outermost exception names the certificate.
         return chain.stream()
                 .filter(CertificateException.class::isInstance)
                 .map(HandshakeFailure::oneLine)

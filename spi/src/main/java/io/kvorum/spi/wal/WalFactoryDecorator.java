@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes the logs of another factory, for those that change or watch some of it. Whatever the port gets later is passed on as well.
+ * Delegates to another factory, as a base class for factories that modify or observe its logs. Methods added to the
+ * extension point later are delegated too.
  */
 public class WalFactoryDecorator implements WalFactory {
     protected final WalFactory factory;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Looks each second whether a thread of RocksDB could not write or merge files: an idle member would not hear of it. RocksDB's listeners do not
- * help, as their Java side refuses the errors of stores without a log.
+ * Checks every second whether a background flush or compaction has failed, which an idle member would not notice
+ * otherwise. RocksDB's event listeners do not help: their Java binding rejects the errors of stores without a WAL.
  */
 final class BackgroundErrors {
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -24,7 +24,7 @@ final class BackgroundErrors {
     private volatile @Nullable Cancellable timer;
     private volatile boolean closed;
 
-    /** @param present gives the store to look at, entered; throws {@link StorageException} when there is none any more */
+    /** @param present returns the current store, already entered; throws {@link StorageException} if there is none */
     BackgroundErrors(NodeRuntime runtime, Lane lane, Health health, Supplier<Store> present) {
         this.runtime = runtime;
         this.lane = lane;
@@ -55,7 +55,7 @@ final class BackgroundErrors {
         } catch (RocksDBException unknown) {
             throw new IllegalStateException(COUNT, unknown);
         } catch (StorageException over) {
-            // Closed, or unusable, which was told of
+            // The storage is closed, or its failure has already been reported
             return;
         }
         start();

@@ -8,10 +8,10 @@ import java.nio.ByteOrder;
 import java.util.function.Function;
 
 /**
- * A batch in the form in which RocksDB itself keeps one, so that it takes one native call instead of one for each row.
+ * Encodes a batch in RocksDB's internal format, so that writing it takes one native call instead of one per row.
  *
- * <p>The form is that of RocksDB's log, which all releases read: 8 bytes for a sequence number, 4 for the number of changes, then for each
- * its kind, the number of the column family, and key and value with their lengths.
+ * <p>This is the format of RocksDB's WAL, which all releases read: an 8-byte sequence number, a 4-byte count of
+ * changes, and for each change its type, the column family ID, and the length-prefixed key and value.
  */
 final class BatchEncoder {
     private static final int HEADER_BYTES = 12;
@@ -60,7 +60,7 @@ final class BatchEncoder {
         out.put(part.array(), part.offset(), part.length());
     }
 
-    /** Seven bits a byte, the lowest first. */
+    /** Writes a varint: seven bits per byte, least significant first. */
     private static void putNumber(ByteBuffer out, int number) {
         int rest = number;
         while (rest > 0x7f) {

@@ -9,10 +9,10 @@ import org.rocksdb.ColumnFamilyHandle;
 /**
  * A keyspace in an open store.
  *
- * @param id its number in batches
+ * @param id the column family ID, as used in encoded batches
  */
 record Column(Keyspace keyspace, ColumnFamilyHandle handle, int id) {
-    /** A column family's name says the keyspace's shape, too, so that a store can be opened without being told of it. */
+    /** The column family name includes the keyspace's layout, so that a store can be opened without knowing it. */
     static byte[] storedName(Keyspace keyspace) {
         return form(keyspace).getBytes(StandardCharsets.US_ASCII);
     }

@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backend's directory: stores in {@code gen-1}, {@code gen-2}, …, and a file {@code CURRENT} that names the one that counts. Others are
- * left over from something that a crash cut short, and go at the next start.
+ * The backend's directory: stores in {@code gen-1}, {@code gen-2}, …, and a file {@code CURRENT} that names the active
+ * one. Any others are left over from a crash, and are deleted at the next start.
  */
 final class Generations {
     private static final String CURRENT = "CURRENT";
     private static final String CURRENT_NEXT = "CURRENT.next";
     private static final String PREFIX = "gen-";
 
-    /** Lies in a store that was in use: should {@code CURRENT} be missing, it got lost. */
+    /** Marks a store that has been active, so that a lost {@code CURRENT} is not mistaken for a first start. */
     private static final String USED = "kvorum.used";
 
     private static final Pattern CONTENT = Pattern.compile("gen-([1-9][0-9]{0,17})\n");
@@ -44,7 +44,7 @@ final class Generations {
         this.root = root;
     }
 
-    /** The directory of the store that counts; null if there never was one. */
+    /** The directory of the active store; null if there never was one. */
     @Nullable
     Path current() throws IOException {
         Path file = root.resolve(CURRENT);
@@ -69,7 +69,10 @@ final class Generations {
         return directory;
     }
 
-    /** RocksDB reports its own head as a failure to read if it is missing, and might begin anew without it. */
+    /**
+     * Checks RocksDB's own CURRENT and MANIFEST files. If one is missing, RocksDB reports only a read error, and might
+     * create an empty database.
+     */
     private static void requireHead(Path directory) throws IOException {
         Path name = directory.resolve(CURRENT);
         if (!Files.exists(name)) {
@@ -95,7 +98,7 @@ final class Generations {
         }
     }
 
-    /** Deletes stores that do not count. */
+    /** Deletes all stores except the active one. */
     void deleteOthers() throws IOException {
         for (Path other : list()) {
             if (!other.equals(directory(current))) {
@@ -105,7 +108,7 @@ final class Generations {
         Files.deleteIfExists(root.resolve(CURRENT_NEXT));
     }
 
-    /** Makes a directory for one more store, whose name was never given out before. Any thread. */
+    /** Creates the directory for a new store, with a name that has not been allocated before. Thread-safe. */
     synchronized Path allocate() throws IOException {
         allocated = Math.max(allocated, current) + 1;
         Path directory = directory(allocated);
@@ -114,7 +117,7 @@ final class Generations {
         return directory;
     }
 
-    /** Lets the store in {@code directory} count from now on, durably; one step for whoever looks after a crash. */
+    /** Makes the store in {@code directory} the active one. The switch is durable, and atomic across a crash. */
     synchronized void switchTo(Path directory) throws IOException {
         Path next = root.resolve(CURRENT_NEXT);
         write(next, directory.getFileName() + "\n");
@@ -125,7 +128,7 @@ final class Generations {
         markUsed();
     }
 
-    /** Only after the switch: a crash before it leaves a store that never counted. */
+    /** Call only after the switch: a crash before it leaves a store that was never active. */
     void markUsed() throws IOException {
         Path mark = directory(current).resolve(USED);
         if (!Files.exists(mark)) {
@@ -149,7 +152,7 @@ final class Generations {
         }
     }
 
-    /** Makes names in a directory durable, where the system can do that. */
+    /** Syncs a directory's entries, if the platform supports that. */
     private static void sync(Path directory) throws IOException {
         if (isPosix(directory)) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -158,7 +161,7 @@ final class Generations {
         }
     }
 
-    /** Others may not look into it, whatever the modes of RocksDB's files are. */
+    /** Only the owner can access the directory, whatever the permissions of RocksDB's files are. */
     static void createDirectory(Path directory) throws IOException {
         FileAttribute<?>[] mode = isPosix(directory)
                 ? new FileAttribute<?>[] {

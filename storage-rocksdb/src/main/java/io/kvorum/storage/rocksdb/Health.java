@@ -21,7 +21,7 @@ final class Health {
                 .counter("kvorum_storage_damages_total", "Damaged places that were found in the storage's files.");
     }
 
-    /** Throws what went wrong first, if anything did. */
+    /** Rethrows the first failure, if there was one. */
     void require() {
         StorageException failed = failure.get();
         if (failed != null) {
@@ -31,7 +31,7 @@ final class Health {
         }
     }
 
-    /** Notes that a call of RocksDB failed; returns what to throw. */
+    /** Records a failed RocksDB call, and returns the exception to throw. */
     StorageException fail(String what, RocksDBException failed) {
         return fail(exception(what, failed.getStatus(), String.valueOf(failed.getMessage()), failed));
     }
@@ -40,13 +40,13 @@ final class Health {
         failure.compareAndSet(null, failed);
         if (failed instanceof StorageCorruptionException) {
             damages.increment();
-            // A reader's thread met it, and the member might go on without another call for long
+            // Halt now: a reader may have found the corruption, and the next storage call could be far off
             runtime.halt(String.valueOf(failed.getMessage()), failed);
         }
         return failed;
     }
 
-    /** The same for what no caller may hear of for long. */
+    /** Records a background failure and halts the member, because no caller might notice it for a long time. */
     void failInBackground(StorageException failed) {
         fail(failed);
         runtime.halt(String.valueOf(failed.getMessage()), failed);

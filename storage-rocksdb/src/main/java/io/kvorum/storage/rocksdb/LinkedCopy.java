@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A storage that nobody uses, opened among the temporary files. RocksDB never changes a file with rows, so links to these are enough, and
- * only the small files beside them are copied: the directory stays as it is, whatever is written here.
+ * Opens a copy of an offline storage in a temporary directory. SST files are immutable, so they are linked, and only
+ * the other, small files are copied. Writes to the copy never change the original directory.
  */
 final class LinkedCopy extends StorageDecorator {
     private static final String ROWS = ".sst";
@@ -28,7 +28,7 @@ final class LinkedCopy extends StorageDecorator {
         this.copy = copy;
     }
 
-    /** @param opener opens what is in the directory of a context */
+    /** @param opener opens the storage in a context's directory */
     static StorageBackend open(StorageContext context, Function<StorageContext, StorageBackend> opener) {
         Path copy;
         try {
@@ -68,7 +68,7 @@ final class LinkedCopy extends StorageDecorator {
         try {
             Files.createSymbolicLink(place, file);
         } catch (UnsupportedOperationException | IOException notAllowed) {
-            // As on Windows, for most users
+            // For example on Windows, where most users cannot create symbolic links
             Files.copy(file, place);
         }
     }

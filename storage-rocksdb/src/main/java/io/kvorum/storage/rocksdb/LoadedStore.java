@@ -3,7 +3,7 @@ package io.kvorum.storage.rocksdb;
 import io.kvorum.spi.storage.LoadedRows;
 import org.jspecify.annotations.Nullable;
 
-/** A store beside the present one, until it takes its place or is thrown away. */
+/** A newly loaded store, until it replaces the current one or is discarded. */
 final class LoadedStore implements LoadedRows {
     private final RocksDbStorage storage;
     private @Nullable Store waiting;
@@ -19,7 +19,7 @@ final class LoadedStore implements LoadedRows {
         if (loaded == null) {
             throw new IllegalStateException("the loaded rows were already installed or discarded");
         }
-        // Whatever comes of it: it may count already when something fails behind the switch
+        // Clear it first: if a step after the switch fails, the store is already active and must not be discarded
         waiting = null;
         storage.replaceBy(loaded);
     }

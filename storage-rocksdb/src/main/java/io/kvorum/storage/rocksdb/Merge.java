@@ -7,7 +7,7 @@ import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.RocksDBException;
 
-/** Merges all files of a store, which gives back what deleted rows had (STO-10), beside reads and writes. */
+/** Compacts all files of a store to reclaim the space of deleted rows (STO-10), concurrently with reads and writes. */
 final class Merge implements Runnable {
     private final RocksDbStorage storage;
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
@@ -70,7 +70,7 @@ final class Merge implements Runnable {
         storage.ended(this);
     }
 
-    /** Stops it soon. Any thread. */
+    /** Requests cancellation without waiting for it. Thread-safe. */
     synchronized void cancel() {
         cancelled = true;
         if (!ended) {
@@ -78,7 +78,7 @@ final class Merge implements Runnable {
         }
     }
 
-    /** It will never run. */
+    /** Fails a compaction that will never run. */
     void drop(StorageException reason) {
         end();
         stage.completeExceptionally(reason);

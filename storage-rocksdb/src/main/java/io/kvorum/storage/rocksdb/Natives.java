@@ -10,7 +10,7 @@ import org.rocksdb.RocksDB;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** RocksDB's native library, and what is closed by hand because of it. */
+/** Loads RocksDB's native library, and closes objects that hold native memory. */
 final class Natives {
     private static final Logger LOG = LoggerFactory.getLogger(Natives.class);
     private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
@@ -52,7 +52,7 @@ final class Natives {
         }
     }
 
-    /** None of them fails: their {@code close} declares it only because of its interface. */
+    /** None of them throws a checked exception; only {@link AutoCloseable} declares one. */
     static void closeInReverse(List<? extends AutoCloseable> natives) {
         for (int i = natives.size() - 1; i >= 0; i--) {
             close(natives.get(i));

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Offers the storage {@code rocksdb}. */
 public final class RocksDbPlugin implements KvorumPlugin {
-    /** Found by its name. */
+    /** Called by the plug-in loader. */
     public RocksDbPlugin() {}
 
     @Override

@@ -5,7 +5,7 @@ import io.kvorum.spi.config.ConfigKey;
 import java.util.List;
 
 /**
- * The backend's settings. Both memories are native: they come on top of the heap.
+ * The backend's settings. The cache and the write buffers use native memory, in addition to the heap.
  *
  * @param blockCacheBytes memory for blocks of the files, with their indexes
  * @param writeBufferBytes memory for rows that are not in files yet

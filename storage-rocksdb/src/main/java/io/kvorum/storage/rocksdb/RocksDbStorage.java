@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * The rows in the present {@link Store}. Replacing all of them makes another store beside it, which then takes its place; who still reads the
- * old one keeps it open.
+ * Keeps the rows in the current {@link Store}. Replacing all rows builds a second store, which then becomes the current
+ * one; the old store stays open until its last reader finishes.
  */
 final class RocksDbStorage implements StorageBackend {
-    /** Half of what RocksDB takes for a key and a value, so that a batch can have several such rows. */
+    /** Half of RocksDB's limit for a key and a value, so that a batch can hold several such rows. */
     static final long VALUE_BYTES_MAX = 1L << 30;
 
-    /** What is written at once while rows are loaded. */
+    /** The batch size while rows are loaded. */
     private static final long LOAD_BATCH_BYTES = 1 << 20;
 
     private static final int LOAD_BATCH_ROWS = 4_096;
@@ -74,7 +74,7 @@ final class RocksDbStorage implements StorageBackend {
         new StorageMeters(this, memory).register(context.runtime().metrics());
     }
 
-    /** Recovers what is in the directory, or begins there. */
+    /** Recovers the store in the directory, or creates an empty one. */
     static RocksDbStorage open(StorageContext context, RocksDbSettings settings) throws IOException, RocksDBException {
         RocksDbStorage storage = new RocksDbStorage(context, settings);
         storage.scrub.start();
@@ -108,7 +108,7 @@ final class RocksDbStorage implements StorageBackend {
         return store;
     }
 
-    /** The present store, entered: to be left again. Any thread. */
+    /** Enters and returns the current store; the caller must call {@link Store#leave}. Thread-safe. */
     Store hold() {
         while (true) {
             health.require();
@@ -123,7 +123,7 @@ final class RocksDbStorage implements StorageBackend {
         }
     }
 
-    /** The same for a metric; null if there is none to be had at once. */
+    /** Non-blocking variant of {@link #hold} for metrics; null if no store is available. */
     @Nullable
     Store tryHold() {
         Store present = current;
@@ -266,14 +266,14 @@ final class RocksDbStorage implements StorageBackend {
         }
         Store old = current;
         current = loaded;
-        // Closing waits for what its threads are at, and the writer must not
+        // Closing waits for RocksDB's background work, which must not block the writer
         Runnable end = () -> old.retire(() -> forget(old));
         if (!mergeLane.offer(end)) {
             end.run();
         }
     }
 
-    /** Takes away a store that is not wanted. */
+    /** Closes and deletes a store that will not be installed. */
     void discard(Store unwanted) {
         unwanted.close();
         forget(unwanted);

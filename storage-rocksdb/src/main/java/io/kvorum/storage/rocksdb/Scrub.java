@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all rows, a little each second and from the front again at the end, so that RocksDB compares their blocks with the checksums. Damage in
- * rows that nobody asks for would else be found when the other members have lost theirs.
+ * Reads all rows in a loop, a few each second, so that RocksDB verifies their block checksums. Otherwise, corruption in
+ * rarely read rows might be found only after the other members have lost their copies.
  */
 final class Scrub {
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -26,14 +26,14 @@ final class Scrub {
     private final Supplier<Store> present;
     private final Metrics.Counter bytes;
 
-    // Of the lane: the keyspace that it is at, and the first key that was not read
+    // Confined to the lane: the current keyspace, and the last key read, at which the next step starts
     private int column;
     private Bytes next = Bytes.EMPTY;
 
     private volatile @Nullable Cancellable timer;
     private volatile boolean closed;
 
-    /** @param present gives the store to look at, entered; throws {@link StorageException} when there is none any more */
+    /** @param present returns the current store, already entered; throws {@link StorageException} if there is none */
     Scrub(NodeRuntime runtime, Lane lane, long bytesPerSecond, Supplier<Store> present) {
         this.runtime = runtime;
         this.lane = lane;
@@ -43,7 +43,7 @@ final class Scrub {
                 .counter("kvorum_storage_scrubbed_bytes_total", "Bytes of rows compared with their checksums.");
     }
 
-    /** Waits for its next turn; does nothing if the rate is 0. */
+    /** Schedules the next step; does nothing if the rate is 0. */
     void start() {
         if (bytesPerTurn > 0 && !closed) {
             timer = runtime.schedule(lane, column == 0 && next.isEmpty() ? ROUND_PAUSE : PAUSE, this::turn);
@@ -59,7 +59,7 @@ final class Scrub {
                 store.leave();
             }
         } catch (StorageException over) {
-            // Closed, or unusable: whoever found damage, this included, has told of it
+            // The storage is closed or has failed. Corruption, even if found here, has already been reported
             return;
         }
         start();
@@ -95,7 +95,7 @@ final class Scrub {
         }
     }
 
-    /** Ends it; a turn under way goes to its end. */
+    /** Stops scrubbing; a step in progress runs to completion. */
     void close() {
         closed = true;
         Cancellable waiting = timer;

@@ -4,7 +4,7 @@ import io.kvorum.spi.runtime.Metrics;
 import java.util.function.ToLongFunction;
 import org.rocksdb.RocksDBException;
 
-/** What the store takes of the memory outside of the heap, and what its threads are behind with. */
+/** Metrics for the store's off-heap memory, compaction backlog and write stalls. */
 final class StorageMeters {
     private final RocksDbStorage storage;
     private final StoreMemory memory;

@@ -28,10 +28,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
 /**
- * An open RocksDB in a directory of its own.
+ * An open RocksDB database in its own directory.
  *
- * <p>Every call into it holds the shared side of a lock, and closing holds the other one, so no call meets freed memory. Cursors and
- * snapshots are the store's <i>users</i>: {@link #close} ends them, and after {@link #retire} the last of them closes the store.
+ * <p>Every native call holds a read lock, and closing holds the write lock, so no call can access freed memory. Cursors
+ * and snapshots are the store's <i>users</i>: {@link #close} frees them, and after {@link #retire} the last one to
+ * finish closes the store.
  */
 final class Store {
     private static final byte[] UNUSED = RocksDB.DEFAULT_COLUMN_FAMILY;
@@ -73,16 +74,16 @@ final class Store {
         this.sizes = new StoreSizes(database);
     }
 
-    /** Begins an empty store. */
+    /** Creates an empty store. */
     static Store create(Path directory, StoreMemory memory, Health health, List<Keyspace> keyspaces)
             throws RocksDBException {
         return open(directory, new StoreOptions(memory, true), health, keyspaces);
     }
 
     /**
-     * Opens a store as it was flushed last.
+     * Opens a store in the state of its last flush.
      *
-     * @param wanted keyspaces; those that are missing are made, and others that are there stay
+     * @param wanted the required keyspaces; missing ones are created, and other existing ones are kept
      */
     static Store open(Path directory, StoreMemory memory, Health health, List<Keyspace> wanted)
             throws RocksDBException {
@@ -154,7 +155,7 @@ final class Store {
         return true;
     }
 
-    /** The same for a metric, which must not wait while the store is being closed. */
+    /** Non-blocking variant of {@link #enter} for metrics, which must not wait while the store is closing. */
     boolean tryEnter() {
         if (!calls.readLock().tryLock()) {
             return false;
@@ -170,7 +171,7 @@ final class Store {
         calls.readLock().unlock();
     }
 
-    /** As {@link #enter}, for those who cannot go elsewhere. */
+    /** Like {@link #enter}, but throws if the store is closed or the storage has failed. */
     void require() {
         health.require();
         if (!enter()) {
@@ -178,7 +179,7 @@ final class Store {
         }
     }
 
-    // What follows is called between enter and leave.
+    // The following methods must be called between enter and leave.
 
     void apply(WriteBatch batch) {
         if (batch.size() == 0) {
@@ -193,7 +194,7 @@ final class Store {
         }
     }
 
-    /** Makes all durable that was applied, and what is applied meanwhile or not. Blocks for the disk. */
+    /** Makes all applied batches durable; concurrent ones may or may not be included. Blocks on disk I/O. */
     void flush() {
         long before = unflushedBytes.get();
         try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
@@ -236,7 +237,7 @@ final class Store {
         }
     }
 
-    /** The bytes in an array of their own. */
+    /** Returns an array with exactly these bytes, copying only if necessary. */
     static byte[] exact(Bytes bytes) {
         return bytes.length() == bytes.array().length ? bytes.array() : bytes.toByteArray();
     }
@@ -269,12 +270,12 @@ final class Store {
         return sizes;
     }
 
-    /** Bytes of rows that are not in files yet: RocksDB writes some without being asked, and then less is left in memory. */
+    /** Bytes of rows that are not in files yet. Capped at the memtable size, since RocksDB also flushes by itself. */
     long unflushedBytes() {
         return Math.min(unflushedBytes.get(), sizes.inMemory());
     }
 
-    // Until here.
+    // End of the methods that require enter and leave.
 
     void add(StoreUser user) {
         users.add(user);
@@ -298,7 +299,7 @@ final class Store {
     /**
      * Another store has taken the place of this one: it is closed as soon as it has no users.
      *
-     * @param afterwards runs then
+     * @param afterwards runs after the store is closed
      */
     void retire(Runnable afterwards) {
         retired = afterwards;

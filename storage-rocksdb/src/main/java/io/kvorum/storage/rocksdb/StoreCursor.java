@@ -13,13 +13,13 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 
-/** A walk over the rows that were there when it was opened. One thread. */
+/** Iterates over the rows that existed when it was opened. Not thread-safe. */
 final class StoreCursor implements RowCursor, StoreUser {
     /**
-     * What a walk reads.
+     * The read options of a cursor.
      *
      * @param snapshot null for the newest rows
-     * @param fillsCache whether blocks stay in memory for others
+     * @param fillsCache whether the blocks that it reads are added to the block cache
      */
     record Reading(@Nullable Snapshot snapshot, boolean fillsCache) {
         static final Reading NEWEST = new Reading(null, true);

@@ -21,7 +21,7 @@ final class StoreMemory implements AutoCloseable {
         return blocks;
     }
 
-    /** After all stores. */
+    /** Call after all stores are closed. */
     @Override
     public void close() {
         blocks.close();

@@ -23,25 +23,25 @@ final class StoreOptions implements AutoCloseable {
     private static final long LOG_BYTES = 1 << 20;
     private static final int LOG_FILES = 2;
 
-    /** A file of which so much is deletions is merged soon, so that neither space nor reads wait for more of them. */
+    /** A file with this ratio of tombstones is compacted early, to reclaim space and keep reads fast. */
     private static final double DELETIONS_RATIO = 0.5;
 
     private final StoreMemory memory;
     private final List<AutoCloseable> owned = new ArrayList<>();
     private final DBOptions database;
 
-    /** @param isNew whether there must be no store yet; else there must be one */
+    /** @param isNew true if the store must not exist yet, false if it must exist */
     StoreOptions(StoreMemory memory, boolean isNew) {
         this.memory = memory;
         database = own(new DBOptions())
                 .setCreateIfMissing(isNew)
                 .setErrorIfExists(isNew)
                 .setCreateMissingColumnFamilies(true)
-                // Without RocksDB's log, this keeps batches whole that change several keyspaces
+                // Without RocksDB's WAL, this keeps batches that span several keyspaces atomic
                 .setAtomicFlush(true)
                 .setAvoidFlushDuringShutdown(true)
                 .setMaxBgErrorResumeCount(0)
-                // With two buffers, the half of the memory: one is written to a file while the other fills
+                // Half of the memory, because there are two buffers: one is flushed while the other fills
                 .setDbWriteBufferSize(memory.settings().writeBufferBytes() / 2)
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
                 .setBytesPerSync(1 << 20)
@@ -61,7 +61,7 @@ final class StoreOptions implements AutoCloseable {
         return database;
     }
 
-    /** For the column family that each store has, and that stays empty. */
+    /** For RocksDB's default column family, which stays empty. */
     ColumnFamilyOptions unused() {
         return own(new ColumnFamilyOptions());
     }
@@ -70,7 +70,7 @@ final class StoreOptions implements AutoCloseable {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(memory.blocks())
                 .setBlockSize(BLOCK_BYTES)
-                // The cache is the bound for indexes, too; a large one is loaded in parts
+                // Indexes count against the block cache too; a large one is loaded in partitions
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
@@ -81,11 +81,11 @@ final class StoreOptions implements AutoCloseable {
                 .setWriteBufferSize(memory.settings().writeBufferBytes() / 2)
                 .setMaxWriteBufferNumber(2)
                 .setTargetFileSizeBase(FILE_BYTES)
-                // One for all levels: rows that come in order then move down without being written again
+                // The same for all levels, so that files of sequential keys move down without being rewritten
                 .setCompressionType(type(memory.settings().compression()));
         if (keyspace.size() == SizeClass.SMALL) {
-            // Keys of the others ascend, so their files do not overlap, and a filter would only repeat what their
-            // bounds say
+            // The other keyspaces have ascending keys, so their files do not overlap, and a Bloom filter would add
+            // nothing to the files' key ranges
             table.setFilterPolicy(own(new BloomFilter(BLOOM_BITS)));
         }
         return options.setTableFormatConfig(table);
@@ -94,7 +94,7 @@ final class StoreOptions implements AutoCloseable {
     private ColumnFamilyOptions mergedForDeletions() {
         TablePropertiesCollectorFactory collector =
                 own(TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(0, 0, DELETIONS_RATIO));
-        // Only the options of a whole database can be told of it
+        // Only Options, not ColumnFamilyOptions, has a setter for the collector
         try (Options all = new Options()) {
             all.setTablePropertiesCollectorFactory(List.of(collector));
             return new ColumnFamilyOptions(all);
@@ -109,7 +109,7 @@ final class StoreOptions implements AutoCloseable {
         };
     }
 
-    /** After the store. */
+    /** Call after the store is closed. */
     @Override
     public void close() {
         Natives.closeInReverse(owned);

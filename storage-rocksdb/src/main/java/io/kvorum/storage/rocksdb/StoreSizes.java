@@ -7,11 +7,11 @@ import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** What the files of a store take. Its methods are to be called between {@link Store#enter} and {@link Store#leave}. */
+/** The sizes of a store's files. Call its methods between {@link Store#enter} and {@link Store#leave}. */
 final class StoreSizes {
     private final RocksDB database;
 
-    /** Counted last: going through all files is for when they have changed. */
+    /** The cached result; all files are scanned again only when their total size has changed. */
     private volatile Counted counted = new Counted(0, 0);
 
     private record Counted(long files, long inUse) {}
@@ -41,7 +41,7 @@ final class StoreSizes {
         return property("rocksdb.cur-size-all-mem-tables");
     }
 
-    /** What live rows need of them. A deletion and its row both lie in files until these are merged. */
+    /** Estimated bytes of live rows. A deleted row and its tombstone both stay in the files until compaction. */
     long inUse() {
         long files = live();
         Counted last = counted;

@@ -2,6 +2,6 @@ package io.kvorum.storage.rocksdb;
 
 /** Holds native memory of an open store. */
 interface StoreUser {
-    /** Gives it back; called once by the store, while nothing else calls into it for this user. */
+    /** Frees the memory. The store calls it once, while no other native call is in progress for this user. */
     void free();
 }

@@ -72,7 +72,7 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
         }
     }
 
-    /** A store asks those around it first, so that a shared one is not started again. */
+    /** JUnit's store searches its parent contexts first, so a shared cluster is not started again. */
     private RunningCluster described(ExtensionContext context) {
         KvorumCluster.Builder builder = Objects.requireNonNull(described);
         return start(context, this, () -> new RunningCluster(builder.start(), () -> running = null));
@@ -109,7 +109,7 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
         return start(sharing, plan, plan::start);
     }
 
-    /** The class that has the annotation: the test's own, or one around it. */
+    /** The context of the annotated class: the test's own class, or an enclosing one. */
     private static ExtensionContext owner(ExtensionContext context) {
         ExtensionContext present = context;
         while (present.getTestMethod().isPresent() || !isAnnotated(present)) {

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for an object of module {@code testing} whose class may have been loaded apart: each method of the interface calls the one
- * of that name there. What both sides exchange are classes of the JDK and other such objects.
+ * A proxy for an object of module {@code testing}, whose class may come from a separate class loader. Each interface
+ * method calls the target's method of the same name. Only JDK types and other proxied objects cross the boundary.
  */
 final class Mirror implements InvocationHandler {
     private static final Map<String, Class<?>> INTERFACES = Map.of(
@@ -26,7 +26,7 @@ final class Mirror implements InvocationHandler {
         this.target = target;
     }
 
-    /** What {@code mirrored} stands for. */
+    /** Returns the target of a proxy. */
     static Object targetOf(Object mirrored) {
         return ((Mirror) Proxy.getInvocationHandler(mirrored)).target;
     }
@@ -65,7 +65,7 @@ final class Mirror implements InvocationHandler {
         }
     }
 
-    /** Threads that begin in the call look for services where its class comes from. */
+    /** Sets the context class loader, so that threads started by the call find the target's services. */
     private static @Nullable Object send(@Nullable Object target, Method method, Object... arguments) throws Throwable {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** What a test can ask for, by the name of its type: some of the types are not on every class path. */
+/** The supported test parameters, keyed by type name because some types are not on every class path. */
 final class Parameters {
     private static final Map<String, Function<RunningCluster, Object>> BY_TYPE = Map.of(
             KvorumCluster.class.getName(),
@@ -31,7 +31,7 @@ final class Parameters {
 
     private Parameters() {}
 
-    /** Arguments of a parameterized test may be of any type, and come from elsewhere. */
+    /** In a parameterized test, String and URI parameters are left to its argument source. */
     static boolean canBe(Class<?> type, Executable method) {
         boolean argument = (type == String.class || type == URI.class)
                 && Arrays.stream(method.getAnnotations())

@@ -30,7 +30,7 @@ record Plan(int members, Lifetime lifetime, boolean onDisk, boolean tls, List<St
         }
         Path directory = makeDirectory();
         try {
-            // This log leaves no thread behind, whatever flags the JVM has.
+            // This WAL leaves no thread behind, and works with any JVM flags.
             describe(builder.directory(directory).setting("wal", "file"));
             return new RunningCluster(builder.start(), () -> delete(directory));
         } catch (RuntimeException | Error failure) {

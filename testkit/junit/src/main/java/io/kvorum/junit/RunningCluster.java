@@ -4,13 +4,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
-/** A cluster in a store of JUnit, which closes it at its end, with all that was opened for it. Any thread. */
+/**
+ * A cluster in a JUnit store. When the store's context ends, JUnit closes the cluster and the resources opened for it.
+ * Thread-safe.
+ */
 @SuppressWarnings("deprecation") // JUnit closes what is AutoCloseable since 5.13 only.
 final class RunningCluster implements Store.CloseableResource, AutoCloseable {
     private final KvorumCluster cluster;
     private final Deque<Runnable> ends = new ArrayDeque<>();
 
-    /** @param afterwards what is to be done when it was closed */
+    /** @param afterwards runs after the cluster is closed */
     RunningCluster(KvorumCluster cluster, Runnable afterwards) {
         this.cluster = cluster;
         ends.push(afterwards);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerClasses {
     private static final String TEST_CLUSTER = "io.kvorum.testing.TestCluster";
 
-    /** That of the server, which is a logger of the JDK there; kept here, as the JDK forgets levels of loggers that nobody has. */
+    /** The server's JDK logger. Referenced here because the JDK loses a logger's level when it is garbage collected. */
     private static final Logger LOG = Logger.getLogger("io.kvorum");
 
     private ServerClasses() {}
@@ -42,7 +42,7 @@ final class ServerClasses {
         if (present != null) {
             return present;
         }
-        if (LOG.getLevel() == null) { // What a test wants to know of its server, unless it says something else.
+        if (LOG.getLevel() == null) { // Log only warnings and errors, unless the test has set a level.
             LOG.setLevel(Level.WARNING);
         }
         try {

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
-/** Puts in front of a failure which rule does not hold, and what a part does to keep it. The name of the test has the rule's number. */
+/**
+ * Prefixes a failure with the violated rule and with advice on how to satisfy it. The rule's number comes from the
+ * test's name.
+ */
 public final class BrokenRule implements TestExecutionExceptionHandler, AroundPropertyHook {
     private static final Pattern RULE = Pattern.compile("_([a-z]+)(\\d+)(?=_)");
 
@@ -42,13 +45,13 @@ public final class BrokenRule implements TestExecutionExceptionHandler, AroundPr
                 .results()
                 .map(found -> line(found.group(1).toUpperCase(Locale.ROOT) + "-" + found.group(2)))
                 .collect(Collectors.joining("\n"));
-        // A test that was skipped, or cancelled at its time limit, has not judged its rule.
+        // A test that was skipped or timed out says nothing about its rule.
         if (rules.isEmpty()
                 || failure instanceof TestAbortedException
                 || failure.getCause() instanceof CancellationException) {
             return failure;
         }
-        // What a part throws may have another reason than the rule, so it comes first
+        // An exception from the implementation may be unrelated to the rule, so it comes first
         String message =
                 failure instanceof AssertionError ? rules + "\n" + failure.getMessage() : failure + "\n" + rules;
         AssertionError explained = new AssertionError(message, failure);

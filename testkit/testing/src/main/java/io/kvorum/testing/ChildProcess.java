@@ -62,7 +62,7 @@ public final class ChildProcess implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-Xmx512m",
-                "-XX:TieredStopAtLevel=1", // it lives for seconds: compiling it well costs more than it brings
+                "-XX:TieredStopAtLevel=1", // it runs for seconds, too briefly for C2 to pay off
                 "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
                 "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
                 "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
@@ -72,7 +72,7 @@ public final class ChildProcess implements AutoCloseable {
                 ChildServer.class.getName());
     }
 
-    /** That of this JVM, for a process that works in another directory. */
+    /** This JVM's class path with absolute entries, for a process in another working directory. */
     private static String classPath() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * The server as a process of a test. It ends with the test's JVM, even if that is killed and runs no shutdown hook: the pipe to standard
- * input ends then.
+ * Runs the server as a test's child process. It exits with the test's JVM, even if that is killed and runs no shutdown
+ * hook, because its standard input then reaches end of file.
  */
 final class ChildServer {
     private ChildServer() {}
@@ -22,7 +22,7 @@ final class ChildServer {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException alsoTheEnd) {
-            // A pipe that cannot be read has nothing at its other end.
+            // A read error also means that the parent has exited.
         }
         Runtime.getRuntime().halt(ChildProcess.KILLED);
     }

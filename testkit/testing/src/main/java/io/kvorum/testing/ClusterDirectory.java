@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a cluster keeps its files.
  *
- * @param temporary whether it goes with the cluster
+ * @param temporary whether it is deleted when the cluster is closed
  */
 record ClusterDirectory(Path path, boolean temporary) {
     /** @param given by the test; null for a temporary directory */

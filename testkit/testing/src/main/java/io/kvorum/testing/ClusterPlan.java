@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param settings for all members, by flag
  * @param program the command line of each member before its flags; empty for members in this JVM
- * @param certificate of the client ports, which the settings name, too; empty without TLS
+ * @param certificate the certificate for the client ports, which the settings also name; empty without TLS
  */
 record ClusterPlan(int size, Map<String, String> settings, List<String> program, Optional<Path> certificate) {
     ClusterPlan {
@@ -22,7 +22,7 @@ record ClusterPlan(int size, Map<String, String> settings, List<String> program,
     }
 
     /**
-     * Makes members that do not run yet.
+     * Creates the members without starting them.
      *
      * @param clock of members in this JVM
      * @param members gets them one by one, so that the caller can close them if the next one fails

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection, on which bytes can take a while: they arrive in order, each piece after its own delay. One thread sends;
- * if too much is under way, it waits.
+ * One direction of a connection with simulated latency: chunks arrive in order, each after its own delay. A single
+ * thread sends, and blocks if too many chunks are in flight.
  */
 final class DelayLine implements AutoCloseable {
     private static final int PIECES_MAX = 1_000;
@@ -21,7 +21,7 @@ final class DelayLine implements AutoCloseable {
     private final BlockingQueue<Piece> waiting = new ArrayBlockingQueue<>(PIECES_MAX);
     private final AtomicInteger underWay = new AtomicInteger();
     private volatile @Nullable IOException failure;
-    private @Nullable Thread carrier; // from the first delay on
+    private @Nullable Thread carrier; // started by the first delayed chunk
 
     private record Piece(ByteString bytes, long due) {}
 
@@ -62,7 +62,7 @@ final class DelayLine implements AutoCloseable {
                 underWay.decrementAndGet();
             }
         } catch (InterruptedException closed) {
-            // Nothing is to be carried any more.
+            // close() stops this thread.
         }
     }
 
@@ -70,7 +70,7 @@ final class DelayLine implements AutoCloseable {
         try {
             bytes.writeTo(out);
         } catch (IOException broken) {
-            failure = broken; // the sender hears of it; what is still under way goes nowhere
+            failure = broken; // the next send throws it; chunks still in flight are dropped
         }
     }
 

@@ -6,7 +6,7 @@ import io.kvorum.spi.wal.WriteAheadLog;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** The disk below the log of one member, which is slow or full when a test says so. Any thread. */
+/** The simulated disk under one member's log, which a test can make slow or full. Thread-safe. */
 final class Disk {
     private volatile Duration delay = Duration.ZERO;
 
@@ -20,7 +20,7 @@ final class Disk {
         delay = newDelay;
     }
 
-    /** Leaves room only for what a member needs to go on: it refuses writes of clients. */
+    /** Reports low space: the member keeps running, but rejects client writes. */
     synchronized void fill() {
         full = true;
         announce();

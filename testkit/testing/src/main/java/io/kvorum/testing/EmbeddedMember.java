@@ -89,7 +89,7 @@ final class EmbeddedMember implements MemberHost {
         }
     }
 
-    /** A start waits for a majority without a limit, and a test must not. */
+    /** A member waits for a quorum indefinitely when it starts, so the test needs a timeout. */
     private Kvorum startInTime(Kvorum.Builder builder) {
         FutureTask<Kvorum> start = new FutureTask<>(builder::start);
         new Thread(start, "start of " + name).start();
@@ -123,7 +123,7 @@ final class EmbeddedMember implements MemberHost {
     public void kill() {
         if (server != null) {
             parts.halt();
-            stop(); // and ends a pause, in which no task can end
+            stop(); // also resumes a paused member, whose tasks could not finish otherwise
         }
     }
 
@@ -169,7 +169,7 @@ final class EmbeddedMember implements MemberHost {
     public Optional<StatusResponse> status() {
         Kvorum running = server;
         if (running == null || pause != null) {
-            return Optional.empty(); // and no wait for a paused one
+            return Optional.empty(); // do not wait for a paused member
         }
         CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
         running.services()

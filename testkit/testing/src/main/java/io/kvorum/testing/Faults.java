@@ -2,7 +2,7 @@ package io.kvorum.testing;
 
 import java.time.Duration;
 
-/** What a test does to the network between the members of a cluster, which it names. Any thread. */
+/** Injects network faults between the members of a cluster, which are identified by name. Thread-safe. */
 interface Faults {
     /** Cuts the link between two members, in both directions. */
     void cut(String one, String other);

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Log and rows of one member, which outlive its server: for the server they are durable. They are those of module {@code memory}, and
- * one server at a time has them.
+ * One member's log and storage from module {@code memory}. They survive a restart, so they appear durable to the
+ * server. Only one server uses them at a time.
  */
 final class KeptFiles {
     private static final String NAME = "kept";
@@ -32,7 +32,7 @@ final class KeptFiles {
     private @Nullable WalOpener log;
     private @Nullable StorageBackend rows;
 
-    /** @param disk below the log */
+    /** @param disk the simulated disk under the log */
     KeptFiles(Disk disk) {
         this.disk = disk;
     }
@@ -87,14 +87,14 @@ final class KeptFiles {
 
                     @Override
                     public void close() {
-                        // The next server of this member goes on with them.
+                        // Stays open for the member's next start.
                     }
                 };
             }
         };
     }
 
-    /** What the settings call both. */
+    /** The value of the settings {@code wal} and {@code storage} that selects them. */
     static String partName() {
         return NAME;
     }

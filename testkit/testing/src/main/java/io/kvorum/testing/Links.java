@@ -49,7 +49,7 @@ final class Links implements Faults {
         return isolated.contains(from) || isolated.contains(to) || cut.contains(Link.between(from, to));
     }
 
-    /** How long a message takes: the slower end counts. */
+    /** The delay of a message: the greater of the two members' delays. */
     Duration delay(String from, String to) {
         Duration here = delays.getOrDefault(from, Duration.ZERO);
         Duration there = delays.getOrDefault(to, Duration.ZERO);

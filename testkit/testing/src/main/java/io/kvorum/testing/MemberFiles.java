@@ -23,8 +23,8 @@ record MemberFiles(Path home, String member) {
     }
 
     /**
-     * The port in its peer URL. A cluster keeps the peer URLs of its members with its data, so the next one on these data has to have the
-     * same.
+     * The port in its peer URL. Peer URLs are stored with the data, so a later cluster that reuses the data must use
+     * the same port.
      */
     int peerPort() {
         Path file = home.resolve(member + ".peer-port");

@@ -4,7 +4,9 @@ import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.api.rpc.Services;
 import java.util.Optional;
 
-/** Where a member runs: in this JVM, or as a process. {@link TestMember} tells what the methods mean, and makes changes wait for one another. */
+/**
+ * Runs a member, in this JVM or as a process. {@link TestMember} documents the methods and serializes state changes.
+ */
 interface MemberHost extends AutoCloseable {
     String endpoint();
 
@@ -23,10 +25,10 @@ interface MemberHost extends AutoCloseable {
 
     void resume();
 
-    /** Below its log, to make it slow or full. */
+    /** The simulated disk under its log, which can be made slow or full. */
     Disk disk();
 
-    /** Does nothing if it has none that can be damaged. */
+    /** Removes disk faults. Does nothing if the member has no simulated disk. */
     default void mendDisk() {}
 
     Optional<StatusResponse> status();
@@ -35,7 +37,7 @@ interface MemberHost extends AutoCloseable {
 
     String log();
 
-    /** Kills it and gives back what it holds in this JVM. May be repeated. */
+    /** Kills the member and releases its resources in this JVM. Idempotent. */
     @Override
     void close();
 }

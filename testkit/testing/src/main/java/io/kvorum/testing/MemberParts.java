@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
-/** What a test lends the server of one member: a network with faults, and log and rows that outlive it. */
+/** The plug-in for one test member: a network with fault injection, and a log and storage that survive restarts. */
 final class MemberParts implements KvorumPlugin {
-    /** What the setting {@code peer-transport} calls the network. */
+    /** The value of {@code peer-transport} that selects this network. */
     static final String NETWORK = "cluster";
 
     private final String member;
@@ -91,17 +91,17 @@ final class MemberParts implements KvorumPlugin {
         });
     }
 
-    /** Below the log, if that is in memory. */
+    /** The simulated disk; used only if the log is in memory. */
     Disk disk() {
         return disk;
     }
 
-    /** Stops the server that runs at this moment until the answer ends that. */
+    /** Pauses the running server until {@link Standstill#end} is called on the result. */
     Standstill pause() {
         return Standstill.of(Objects.requireNonNull(runtime));
     }
 
-    /** Ends the server that runs at this moment, at once: no call is answered any more, nothing is written. */
+    /** Halts the running server immediately: it sends no more responses and writes nothing. */
     void halt() {
         NodeRuntime running = runtime;
         if (running != null) {

@@ -55,7 +55,7 @@ final class Network implements Faults {
         return links.delay(from, name(to));
     }
 
-    /** Empty for one that was never here: no link to it is cut. */
+    /** Empty for an unregistered member, which matches no fault of its own. */
     private String name(Object idOrUrl) {
         return names.getOrDefault(idOrUrl, "");
     }

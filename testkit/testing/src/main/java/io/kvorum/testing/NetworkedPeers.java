@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** One member's way to the others, over a {@link Network} that loses and delays what it is told to. Any thread. */
+/** One member's peer transport, over a {@link Network} that drops and delays messages on demand. Thread-safe. */
 final class NetworkedPeers implements PeerTransport {
-    /** Messages that are under way at the same time; more are lost, as in a network. */
+    /** The maximum number of delayed messages in flight; more are dropped, as in a real network. */
     private static final int DELAYED_MAX = 10_000;
 
     private final String name;
@@ -60,7 +60,7 @@ final class NetworkedPeers implements PeerTransport {
         return network.isCut(name, to) ? unreachable() : transport.sendSnapshot(to, channel, head, source);
     }
 
-    /** As good as the transport says; a link that is cut has no connection. */
+    /** The state from the underlying transport, except that a cut link has no connection. */
     @Override
     public Optional<PeerState> peerState(MemberId member) {
         return transport.peerState(member).map(state -> network.isCut(name, member) ? new PeerState(0, 0) : state);

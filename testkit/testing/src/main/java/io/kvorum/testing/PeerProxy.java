@@ -132,7 +132,7 @@ public final class PeerProxy implements AutoCloseable {
             }
         }
 
-        /** Something went nowhere. A heal at this moment may have looked for damage before this. */
+        /** Records dropped data. A concurrent heal may have missed the flag, so the connection is then closed here. */
         private void noteLoss() {
             damaged = true;
             swallowed.incrementAndGet();
@@ -155,7 +155,7 @@ public final class PeerProxy implements AutoCloseable {
                     count = in.read(buffer);
                 }
             } catch (IOException ended) {
-                // One side is gone, and so is the passage.
+                // One side has disconnected; close the other too.
             }
             close();
         }
@@ -166,7 +166,7 @@ public final class PeerProxy implements AutoCloseable {
                 near.close();
                 far.close();
             } catch (IOException ignored) {
-                // Sockets that are closed are closed.
+                // Nothing more can be done with these sockets.
             }
         }
     }

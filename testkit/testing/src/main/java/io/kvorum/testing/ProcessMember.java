@@ -89,7 +89,7 @@ final class ProcessMember implements MemberHost {
                 "--listen-peer-urls=http://127.0.0.1:" + listenPeerPort,
                 "--initial-advertise-peer-urls=" + peerUrl()));
         settings.get().forEach((setting, value) -> command.add("--" + setting + "=" + value));
-        // A launcher takes the Java of the test, too.
+        // JAVA_HOME makes a launcher script use the test's JVM too.
         Map<String, String> variables = Map.of("JAVA_HOME", System.getProperty("java.home"), "KVORUM_WARM_UP", "0s");
         ChildProcess started = ChildProcess.start(command, files.home(), files.log(), variables);
         process = started;
@@ -163,7 +163,7 @@ final class ProcessMember implements MemberHost {
     @Override
     public Optional<StatusResponse> status() {
         if (!isRunning()) {
-            return Optional.empty(); // and no wait for a paused one
+            return Optional.empty(); // do not wait for a paused member
         }
         try {
             return Optional.of(client.maintenance().status(StatusRequest.getDefaultInstance()));

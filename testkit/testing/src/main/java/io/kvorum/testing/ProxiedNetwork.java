@@ -17,7 +17,7 @@ final class ProxiedNetwork implements Faults {
         proxies.put(member, proxy);
     }
 
-    /** A member has a new process, for which the faults are the same. */
+    /** Applies the current faults to a member's new process. */
     void started(String member, long processId) {
         processes.put(member, processId);
         apply();

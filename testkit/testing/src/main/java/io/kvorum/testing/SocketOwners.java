@@ -75,7 +75,7 @@ final class SocketOwners {
         return false;
     }
 
-    /** Empty if it was closed just now: the process has others. */
+    /** Empty if the descriptor has just been closed, so that the search continues with the others. */
     private static String target(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).toString();

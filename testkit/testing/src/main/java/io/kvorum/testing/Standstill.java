@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Keeps a member in this JVM from doing anything, as SIGSTOP does with a process: its lanes stand still, so that it answers neither
- * clients nor members, and its connections stay open.
+ * Pauses a member in this JVM, as SIGSTOP does a process: its lanes are blocked, so it responds to neither clients nor
+ * peers, but its connections stay open.
  */
 final class Standstill {
-    /** Where a member works for others. Some share a thread: there the first one holds the rest. */
+    /** The lanes that serve clients and peers. If several share a thread, blocking the first blocks the others. */
     private static final List<String> LANES = List.of("raft", "apply", "wal", "lease", "watch", "peers");
 
     private static final int CAPACITY = 1_024;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class TestCluster implements AutoCloseable {
     private static final int SIZE_MAX = 7;
 
-    /** For what never comes; machines that run tests are busy at times. */
+    /** A generous timeout, because test machines are sometimes busy. */
     private static final Duration AWAIT_LIMIT = Duration.ofSeconds(60);
 
     private static final List<String> SERVED_HOSTS = List.of("localhost", "127.0.0.1", "::1");
@@ -263,7 +263,7 @@ public final class TestCluster implements AutoCloseable {
          */
         public Builder user(String name, String password, String prefix) {
             users.add(name, password, prefix);
-            settings.putIfAbsent("bcrypt-cost", "4"); // the passwords of tests need no protection that takes time
+            settings.putIfAbsent("bcrypt-cost", "4"); // the minimum: test passwords need no slow hash
             return this;
         }
 
@@ -317,7 +317,7 @@ public final class TestCluster implements AutoCloseable {
             }
         }
 
-        /** One that the settings name comes before one that is made for them. */
+        /** Returns the certificate that the settings name, or generates one and adds it to them. */
         private static Path certificate(Path directory, Map<String, String> settings) {
             if (settings.containsKey("cert-file")) {
                 return Path.of(settings.get("cert-file"));

@@ -21,7 +21,7 @@ public final class TestMember {
     private final MemberHost host;
     private final Faults network;
 
-    /** Set once the cluster asks who calls. */
+    /** Set once authentication is enabled. */
     private volatile @Nullable Supplier<EtcdClient> root;
 
     TestMember(String name, MemberHost host, Faults network) {

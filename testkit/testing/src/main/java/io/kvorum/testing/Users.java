@@ -31,13 +31,13 @@ final class Users {
         return users.isEmpty();
     }
 
-    /** Empty if a cluster without users needs none. */
+    /** The configured password of root, or {@code root} by default. */
     String rootPassword() {
         User root = users.get(ROOT);
         return root == null ? ROOT : root.password();
     }
 
-    /** Makes all of them, and from then on the cluster asks who calls. */
+    /** Creates all users and enables authentication. */
     void enable(EtcdClient client) {
         if (!users.containsKey(ROOT)) {
             add(ROOT, ROOT, "");
@@ -69,7 +69,7 @@ final class Users {
             return permission.setKey(ZERO).setRangeEnd(ZERO).build(); // from the first key on, without an end
         }
         byte[] end = prefix.getBytes(StandardCharsets.UTF_8);
-        end[end.length - 1]++; // no byte of UTF-8 is the highest one
+        end[end.length - 1]++; // cannot overflow: UTF-8 never contains 0xFF
         return permission
                 .setKey(ByteString.copyFromUtf8(prefix))
                 .setRangeEnd(ByteString.copyFrom(end))

@@ -5,7 +5,7 @@ import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.file.Writing;
 import java.util.Set;
 
-/** The log that writes by calls of the file system: it loads no class of Chronicle and needs no flag of the JVM. */
+/** The log that writes with system calls. It loads no Chronicle class and needs no JVM flag. */
 final class FileWalFactory extends SegmentedLogFactory {
     static final String NAME = "file";
 
@@ -27,7 +27,7 @@ final class FileWalFactory extends SegmentedLogFactory {
         return Set.of(ChronicleWalFactory.NAME);
     }
 
-    /** A record that waits for a sync must not lack space then, so none waits without preallocation. */
+    /** A buffered record must not run out of space at the sync, so records are buffered only with preallocation. */
     @Override
     SegmentFiles files(boolean syncs, boolean preallocates) {
         return new OperatingSystemFiles(syncs, preallocates ? Writing.GATHERED : Writing.EACH);

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Finds each intact record of a log that {@link LogRecovery} refuses. As there, a segment overrules what earlier ones have from its first
- * record on.
+ * Finds every intact record of a log that {@link LogRecovery} rejects. As in recovery, a segment supersedes the records
+ * of earlier segments from its first LSN on.
  */
 final class LogRescue {
     private final SegmentFiles files;

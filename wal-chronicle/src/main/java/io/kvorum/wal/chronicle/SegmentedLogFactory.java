@@ -12,7 +12,7 @@ import io.kvorum.wal.chronicle.segment.SegmentSizes;
 import java.util.List;
 import java.util.Optional;
 
-/** What the logs of this module have alike: all but the way in which bytes get into a segment. Touches no file. */
+/** The base of this module's log factories, which differ only in how they write to a segment. Does no file I/O. */
 abstract class SegmentedLogFactory implements WalFactory {
     static final ConfigKey<Long> SEGMENT_BYTES = ConfigKey.bytes(
             "segment-bytes",
@@ -33,14 +33,14 @@ abstract class SegmentedLogFactory implements WalFactory {
                     "Disables fsync of the write-ahead log. Faster, but a power failure loses data. For tests only.")
             .withPlainName();
 
-    /** The file system with everything switched on; tests put faults into it. */
+    /** File access with syncs and preallocation enabled; tests inject faults here. */
     private final SegmentFiles files;
 
     SegmentedLogFactory(SegmentFiles files) {
         this.files = files;
     }
 
-    /** The file system without what the settings switch off. */
+    /** File access for settings that disable syncs or preallocation. */
     abstract SegmentFiles files(boolean syncs, boolean preallocates);
 
     @Override

@@ -34,7 +34,7 @@ final class EmbeddedCluster implements EtcdCluster {
     }
 
     /**
-     * Also one that was stopped.
+     * Returns a member, even a stopped one.
      *
      * @throws IllegalStateException if the cluster was never started: its members have no addresses then
      */
@@ -78,7 +78,7 @@ final class EmbeddedCluster implements EtcdCluster {
         }
     }
 
-    /** Ends a member; with the only one, the cluster. */
+    /** Stops a member, or closes the cluster if it is the only member. */
     synchronized void close(int number) {
         if (members.size() == 1) {
             close();
@@ -87,7 +87,7 @@ final class EmbeddedCluster implements EtcdCluster {
         }
     }
 
-    /** Clients trust the authority of the certificate that their tests have, or everything. */
+    /** Uses the test's certificate if it is on the class path. Clients trust its CA, or skip verification. */
     private void certify(KvorumCluster.Builder builder) {
         builder.tls();
         try (InputStream certificate = resource("ssl/cert/etcd0.pem");

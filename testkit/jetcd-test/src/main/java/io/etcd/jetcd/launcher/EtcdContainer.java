@@ -17,8 +17,8 @@ public class EtcdContainer implements AutoCloseable {
 
     private final String node;
     private final int number;
-    private final Etcd.Builder description = Etcd.builder(); // of a member alone
-    private @Nullable EmbeddedCluster cluster; // that of a member alone is made when it is needed
+    private final Etcd.Builder description = Etcd.builder(); // only for a standalone member
+    private @Nullable EmbeddedCluster cluster; // created lazily for a standalone member
 
     /** Creates a single member that has not been started yet. */
     public EtcdContainer() {

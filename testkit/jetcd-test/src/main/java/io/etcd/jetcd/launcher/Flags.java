@@ -8,7 +8,7 @@ import java.util.Map;
 final class Flags {
     private Flags() {}
 
-    /** Gives values by names without dashes. */
+    /** Returns the values by flag name, without the leading dashes. */
     static Map<String, String> of(List<String> arguments) {
         Map<String, String> flags = new LinkedHashMap<>();
         String open = "";

@@ -46,7 +46,7 @@ public class EtcdClusterNameResolver extends NameResolver {
         }
     }
 
-    /** A client that was told of an error asks again, so the cluster may start after it. */
+    /** gRPC retries after an error, so the cluster may start later than the client. */
     private void resolve(Listener client) {
         EtcdCluster running = EtcdClusterExtension.cluster(cluster);
         if (running == null) {

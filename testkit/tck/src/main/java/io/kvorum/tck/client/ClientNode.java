@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A node of a transport's test: memory for its clients, a clock that is no other, scripted services, and the transport. */
+/** A node for transport tests: a client memory budget, an offset clock, scripted services, and the transport. */
 final class ClientNode implements AutoCloseable {
     static final int REQUEST_BYTES_MAX = 64 * 1024;
 
     private static final long MEMORY_BYTES = 64 << 20;
 
-    /** A transport that reads a clock of the machine is an hour off. */
+    /** One hour ahead, to detect a transport that reads the system clock instead. */
     private static final Clock CLOCK = new Clock() {
         @Override
         public long nanoseconds() {

@@ -42,15 +42,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every client transport does (CLI-1 to CLI-13), as its clients and the services see it. Extend it, name your factory, give
- * a client that speaks your protocol, and run it. There is no engine: {@link ScriptedServices} answer.
+ * Tests the rules for client transports (CLI-1 to CLI-13), as clients and services observe them. Extend it, and provide
+ * your factory and a client for your protocol. There is no engine: {@link ScriptedServices} send the responses.
  *
  * <p>An instance serves one test; {@link #factory()} is called once for it.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
 @ExtendWith(BrokenRule.class)
 public abstract class ClientTransportContract {
-    /** The part under test. */
+    /** The factory under test. */
     protected abstract ClientTransportFactory factory();
 
     /**
@@ -65,12 +65,12 @@ public abstract class ClientTransportContract {
     /** Connects a client to one of the transport's {@code boundUrls()}. */
     protected abstract TransportClient connect(URI url) throws IOException;
 
-    /** What a client is told of an error; to be overridden if the protocol has no words for all of it. */
+    /** The error as a client receives it. Override it if the protocol cannot represent every detail. */
     protected KvorumException told(KvorumException error) {
         return error;
     }
 
-    /** How long a test waits for something before it counts as lost. */
+    /** How long a test waits before it fails. */
     protected int patienceSeconds() {
         return 60;
     }
@@ -110,7 +110,7 @@ public abstract class ClientTransportContract {
         return node(0).serve();
     }
 
-    /** A node whose service keeps the replies of gets back. */
+    /** A node whose service holds back its responses to gets. */
     private ClientNode holding() {
         ClientNode node = serving();
         node.services().onRange((request, reply) -> held.add(reply));
@@ -137,7 +137,7 @@ public abstract class ClientTransportContract {
         return next;
     }
 
-    /** A watch that a client has opened, and been told so. */
+    /** Takes the next watch that a client has opened, and confirms its creation. */
     private ScriptedWatch nextWatch(ClientNode node) throws InterruptedException {
         ScriptedWatch watch = next(node.services().watches());
         watch.send(WatchAnswer.created(ScriptedServices.HEADER, 0));
@@ -161,7 +161,7 @@ public abstract class ClientTransportContract {
         assertThat(((KvorumException) failure).quoted()).isEqualTo(told(error).quoted());
     }
 
-    /** A refusal has a form of its own in each protocol, and may be the end of the connection. */
+    /** Each protocol rejects a request in its own way, possibly by closing the connection. */
     private void assertRefused(TransportClient client, String value) {
         Throwable refusal = catchThrowable(() -> assertTimeoutPreemptively(patience(), () -> {
             client.put("k", value);
@@ -282,7 +282,8 @@ public abstract class ClientTransportContract {
         ScriptedWatch slowWatch = nextWatch(node);
         String padding = "x".repeat(LARGE / 64);
         int taken = 0;
-        // Without a signal for a second the stream counts as full; if it only was slow, it has less to read later.
+        // After a second without a ready signal, the stream counts as full. If it was only slow, the client just has
+        // less to read later.
         while (slowWatch.send(ScriptedWatch.change("k", taken + padding), 1)) {
             taken++;
             assertThat(taken)

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** A client transport's context made of given values. To be closed after the transports, as what they share is then. */
+/**
+ * A client transport context with fixed values. Close it after the transports, because it closes the instances that
+ * they share.
+ */
 public record FixedClientContext(
         NodeRuntime runtime, List<Endpoint> endpoints, int requestBytesMax, Map<Class<?>, Object> instances)
         implements ClientTransportContext, AutoCloseable {

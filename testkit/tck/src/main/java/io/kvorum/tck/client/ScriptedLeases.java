@@ -17,7 +17,7 @@ import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
 
-/** Leases that last: each is granted as it was asked for and renewed with ten seconds, and none can be revoked. */
+/** Leases that never expire: each is granted as requested and renewed for ten seconds, and none can be revoked. */
 final class ScriptedLeases implements Lease {
     private static final int RENEWED_SECONDS = 10;
 

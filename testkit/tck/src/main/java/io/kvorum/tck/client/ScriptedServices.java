@@ -30,11 +30,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 
 /**
- * Keys, watches and leases without an engine, for tests of client transports: they keep what they were asked, and answer what
- * the test has set, or at once that all went well. Any thread.
+ * KV, watch and lease services without an engine, for tests of client transports. They record requests and respond as
+ * the test has scripted, by default with immediate success. Thread-safe.
  */
 public final class ScriptedServices implements Kv {
-    /** That of all answers; the cluster's id is one of those that are negative in Java. */
+    /** The header of all responses. The cluster ID is negative as a Java long. */
     public static final Header HEADER = new Header(-6345690297222715130L, 2, 3, 4);
 
     private final BlockingQueue<RequestContext> contexts = new LinkedBlockingQueue<>();
@@ -95,13 +95,13 @@ public final class ScriptedServices implements Kv {
         txnScript = script;
     }
 
-    /** A pair as answers have it. */
+    /** A key-value pair, encoded as in responses. */
     public static ByteString row(String key, String value) {
         return UnsafeByteOperations.unsafeWrap(
                 Rows.encode(ByteString.copyFromUtf8(key), 2, 3, 1, ByteString.copyFromUtf8(value), 0));
     }
 
-    /** The answer to a get that has found one value. */
+    /** The response to a get that found one value. */
     public static RangeAnswer found(String key, String value) {
         return new RangeAnswer(HEADER, List.of(row(key, value)), false, 1);
     }

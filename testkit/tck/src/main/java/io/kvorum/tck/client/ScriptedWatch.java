@@ -15,7 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A watch stream that a client has opened, as the service has it. */
+/** The service's side of a watch stream that a client has opened. */
 public final class ScriptedWatch implements WatchStream {
     private static final int SIGNAL_SECONDS = 60;
 
@@ -47,14 +47,14 @@ public final class ScriptedWatch implements WatchStream {
         return calls;
     }
 
-    /** Sends an answer; waits for the ready signal if there is no room, as there may be none before the stream has begun. */
+    /** Sends a response. Waits for the ready signal if the sink is full, as it may be before the stream has started. */
     public void send(WatchAnswer answer) throws InterruptedException {
         if (!send(answer, SIGNAL_SECONDS)) {
             throw new AssertionError("no ready signal after a rejected offer");
         }
     }
 
-    /** The same with another limit; false if there was no signal, and the answer was not taken. */
+    /** Sends a response with a timeout; false if no ready signal arrived, in which case the response was not sent. */
     boolean send(WatchAnswer answer, int seconds) throws InterruptedException {
         while (!sink.offer(answer)) {
             if (!signals.tryAcquire(seconds, TimeUnit.SECONDS)) {
@@ -64,7 +64,7 @@ public final class ScriptedWatch implements WatchStream {
         return true;
     }
 
-    /** An answer that tells of one put. */
+    /** A response with one put event. */
     public static WatchAnswer change(String key, String value) {
         ByteString event = Events.put(ScriptedServices.row(key, value), null);
         return WatchAnswer.events(ScriptedServices.HEADER, 0, EncodedEvents.of(List.of(event)));

@@ -6,50 +6,52 @@ import java.time.Duration;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A client of the transport under test, over a connection of its own: what the author of a transport writes for
- * {@link ClientTransportContract}. It speaks the protocol and judges nothing.
+ * A client of the transport under test, with its own connection. The transport's author implements it for
+ * {@link ClientTransportContract}. It speaks the protocol and makes no assertions.
  *
- * <p>All methods may block, without a limit of their own. They are called by one thread at a time, but for {@link #close}, which
- * also ends a {@link #read} that waits. A method that the protocol has no words for is left out: tests that need it are skipped.
+ * <p>All methods may block, and need no timeout. One thread at a time calls them, except for {@link #close}, which also
+ * aborts a blocked {@link #read}. Do not override a method that the protocol does not support: tests that need it are
+ * skipped.
  */
 public interface TransportClient extends AutoCloseable {
-    /** Sends a put, and does not wait for its answer. Key and value have neither spaces nor line breaks. */
+    /** Sends a put without waiting for the response. The key and the value contain no spaces or line breaks. */
     void put(String key, String value) throws IOException;
 
-    /** Sends a get of one key, and does not wait for its answer. */
+    /** Sends a get of one key without waiting for the response. */
     void get(String key) throws IOException;
 
-    /** Asks for the changes of one key from now on. A client that watches is asked for nothing else. */
+    /** Watches one key from now on. A client that watches sends no other requests. */
     default void watch(String key) throws IOException {
         Assumptions.abort("this client does not support watches");
     }
 
     /**
-     * Takes the next thing that the server says: the answer to the oldest request that has none, or a change of the key that is
-     * watched; what a watch says besides is passed over. Until it is called, the client takes as little from its connection as the protocol's library lets it.
+     * Reads the response to the oldest pending request, or the next event of the watched key; other watch responses are
+     * skipped. Until this method is called, the client reads as little from its connection as the protocol's library
+     * allows.
      *
      * @return the value that was found or set; empty if there is none; anything but null for a put
-     * @throws KvorumException the error that the server has told, with its status and text
-     * @throws IOException if the connection ended without an answer
+     * @throws KvorumException the error that the server returned, with its status and text
+     * @throws IOException if the connection closed without a response
      */
     String read() throws IOException;
 
-    /** Gives all requests up that have no answer, and keeps the connection. */
+    /** Cancels all pending requests, and keeps the connection open. */
     default void cancel() throws IOException {
         Assumptions.abort("this client can cancel a request only by closing its connection");
     }
 
-    /** Requests from now on name their sender by this token. */
+    /** Sends this authentication token with all later requests. */
     default void useToken(String token) throws IOException {
         Assumptions.abort("this client does not support tokens");
     }
 
-    /** Requests from now on have so much time. */
+    /** Sets the timeout of all later requests. */
     default void useTimeout(Duration timeout) throws IOException {
         Assumptions.abort("this client does not support deadlines");
     }
 
-    /** Hangs up without a word, whatever is under way. Any thread; may be repeated. */
+    /** Closes the connection abruptly, even with requests in flight. Any thread; idempotent. */
     @Override
     void close();
 

@@ -134,7 +134,7 @@ abstract class ClusterMembershipContract {
         cluster.found(size);
         ClusterMember leader = cluster.awaitLeader();
         change(leader, new MembershipChange.Remove(leader.id()), "remove the leader");
-        // As a server does that finds itself removed
+        // A server also stops when it learns that it was removed
         leader.crash(CrashLoss.NOTHING);
         ClusterMember successor = cluster.awaitLeaderOtherThan(leader);
         successor.propose("without the old leader");

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
-/** A file of the console, in both forms in which it is sent. Any thread; the bytes are never changed. */
+/** A console file, both plain and gzipped. Thread-safe; the bytes are never modified. */
 final class ConsoleFile {
     private static final String FOLDER = "META-INF/kvorum/console/";
 
-    /** No name leads out of the folder. */
+    /** Allows only plain file names, which prevents path traversal. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9-]+\\.([a-z]+)");
 
     private static final Map<String, String> TYPES = Map.of(
@@ -63,7 +63,7 @@ final class ConsoleFile {
         return type;
     }
 
-    /** Another one for each content. */
+    /** A hash of the content, for the ETag. */
     String version() {
         return version;
     }

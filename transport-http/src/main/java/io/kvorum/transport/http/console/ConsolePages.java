@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Serves the files of the console below {@code /ui/}, and knows nothing else: its pages call the gateway as every client does, with
- * the rights of their user. Without the files, there is no such page. Any thread.
+ * Serves the console's static files under {@code /ui/}. The pages call the gateway like any other client, with the
+ * permissions of their user. If the files are missing, the response is 404. Thread-safe.
  */
 public final class ConsolePages implements HttpHandler {
     private static final String FOLDER = "/ui/";
     private static final String FIRST = "index.html";
 
     /**
-     * Keys and values are untrusted text. Whatever a page does with them, the browser runs no script but those files, sends
-     * nothing elsewhere, and makes no markup of text.
+     * Keys and values are untrusted text. Whatever a page does with them, the browser runs only the console's scripts,
+     * connects to no other origin, and never parses text as markup.
      */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
@@ -31,7 +31,7 @@ public final class ConsolePages implements HttpHandler {
 
     private static final Pattern ZIPPED = Pattern.compile("gzip(?:;q=(?!0(?:\\.0*)?$).*)?");
 
-    /** Those that were asked for; there are as many as the folder has. */
+    /** A cache of the requested files, bounded by the number of files in the folder. */
     private final Map<String, ConsoleFile> files = new ConcurrentHashMap<>();
 
     @Override
@@ -78,7 +78,7 @@ public final class ConsolePages implements HttpHandler {
         return zipped && !known ? answer.with("Content-Encoding", "gzip") : answer;
     }
 
-    /** What a header lists, without blanks. */
+    /** The comma-separated elements of a header, without spaces. */
     private static Stream<String> parts(HttpExchange exchange, CharSequence header) {
         return Arrays.stream(exchange.headers().get(header, "").replace(" ", "").split(","));
     }
@@ -89,7 +89,7 @@ public final class ConsolePages implements HttpHandler {
                 file.type(),
                 "ETag",
                 tag,
-                // Kept, and asked for at each visit: after an upgrade, no old script meets a new page.
+                // Revalidate on each visit, so that an upgrade never mixes old scripts with new pages.
                 "Cache-Control",
                 "no-cache",
                 "Vary",

@@ -1,4 +1,4 @@
-/** The pages for browsers, as far as the server has to do with them. */
+/** The server side of the web console. */
 @NullMarked
 package io.kvorum.transport.http.console;
 

@@ -10,8 +10,8 @@ import io.kvorum.transport.http.exchange.HttpStatus;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * {@code /metrics}: collected on a lane, because that may take milliseconds. Counts its own answers under the names that the
- * page of an etcd has for them.
+ * Serves {@code /metrics}. Collection runs on a lane, because it may take milliseconds. Counts its own responses under
+ * the same metric names as etcd.
  */
 public final class MetricsPage implements HttpHandler {
     private final Metrics metrics;
@@ -20,7 +20,7 @@ public final class MetricsPage implements HttpHandler {
     private final Counter given;
     private final Counter refused;
 
-    /** @param lane refuses when too many ask at once; they are told to come back */
+    /** @param lane runs the collection; when it is full, clients get a 503 response and are told to retry */
     public MetricsPage(Metrics metrics, Lane lane) {
         this.metrics = metrics;
         this.lane = lane;

@@ -9,10 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the same documents as Chronicle, by calls instead of mapped memory. That needs no flag of the JVM, and is right on file
- * systems that may have no space for a write even where the file has its space: a call says so, mapped memory ends the process.
+ * Writes the same documents as Chronicle, with system calls instead of mapped memory. This needs no JVM flag, and is
+ * safe on file systems that can run out of space even in a preallocated file: a system call then returns an error,
+ * whereas a write to mapped memory crashes the process.
  *
- * <p>Where a write never lacks space, documents are gathered: one call writes all that the next sync is for.
+ * <p>If writes cannot run out of space, documents are buffered, and one call writes all that the next sync covers.
  */
 final class ChannelAppender implements SegmentAppender {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelAppender.class);
@@ -23,7 +24,7 @@ final class ChannelAppender implements SegmentAppender {
     private final SegmentFile file;
     private final boolean gathers;
 
-    // All guarded by this: the writer adds, and who syncs or reads has the rest written
+    // All guarded by this: the writer appends, and a thread that syncs or reads flushes the buffer first
 
     /** The end of the file that was not written yet; empty between two appends unless documents are gathered. */
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -31,7 +32,7 @@ final class ChannelAppender implements SegmentAppender {
     /** Where the buffer's first byte goes. */
     private long position;
 
-    /** Where the next document's word goes. */
+    /** The file position of the next document's length field. */
     private long next;
 
     private long end;
@@ -41,12 +42,13 @@ final class ChannelAppender implements SegmentAppender {
 
     private boolean dirty;
 
-    /** Why gathered documents are not in the file: they are lost, and so is all that follows. */
+    /** The failure that lost buffered documents. All later appends and flushes fail too. */
     private IOException loss;
 
     /**
      * @param file an empty one
-     * @param gathers whether documents may wait for {@link #flush}: only where the file has its space, and for good
+     * @param gathers whether documents may wait for {@link #flush}: only if the file is preallocated and is overwritten
+     *     in place
      */
     ChannelAppender(SegmentFile file, boolean gathers) {
         this.file = file;
@@ -96,8 +98,8 @@ final class ChannelAppender implements SegmentAppender {
     }
 
     /**
-     * The next document goes to the same place and covers what was written of this one. Until then nothing shall be found there; if
-     * not even that can be written, a restart takes the document for one that was never synced, which it is.
+     * Erases the length field of a partially written document, so that readers ignore it until the next document
+     * overwrites it. If even that write fails, recovery correctly treats the document as never synced.
      */
     private void forgetWord() {
         try {
@@ -123,7 +125,7 @@ final class ChannelAppender implements SegmentAppender {
         }
     }
 
-    /** A page that is begun is written whole: the system need not read what it has there, which may have left its memory. */
+    /** Pads a new page with zeros, so that the kernel need not first read the page, which may no longer be cached. */
     private void putZerosBehind(long documentEnd) throws IOException {
         long target = documentEnd;
         if (documentEnd > written) {
@@ -150,7 +152,7 @@ final class ChannelAppender implements SegmentAppender {
     private void drain() throws IOException {
         buffer.flip();
         int bytes = buffer.remaining();
-        // Also if only a part of it gets there
+        // Updated first, because a failed write may be partial
         written = Math.max(written, position + bytes);
         try {
             file.write(buffer, position);
@@ -165,7 +167,7 @@ final class ChannelAppender implements SegmentAppender {
         buffer.clear();
     }
 
-    /** The writer's. */
+    /** Called by the writer thread. */
     @Override
     public synchronized long end() {
         return end;

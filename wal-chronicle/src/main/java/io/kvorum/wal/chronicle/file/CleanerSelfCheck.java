@@ -14,12 +14,12 @@ import org.slf4j.Logger;
 final class CleanerSelfCheck {
     private CleanerSelfCheck() {}
 
-    /** Has the choice made, if that was not done before. */
+    /** Makes Chronicle choose its cleaner, unless it already has. */
     static void run() {
         withoutAlarm(CleanerServiceLocator::cleanerService);
     }
 
-    /** Chronicle lets a thread have its own warnings, but not give them back: so the check has a thread for itself. */
+    /** Runs the check on its own thread, because Chronicle's thread-local warning handler cannot be reset. */
     static void withoutAlarm(Runnable check) {
         ExceptionHandler others = new AllButTheAlarm(Jvm.warn().defaultHandler());
         CompletableFuture.runAsync(

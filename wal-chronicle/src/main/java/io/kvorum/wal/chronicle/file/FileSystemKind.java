@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a file system does when a file is written over. */
+/** Determines whether a file system overwrites files in place. */
 final class FileSystemKind {
     private static final Logger LOG = LoggerFactory.getLogger(FileSystemKind.class);
 
     /**
-     * They write in place, always. Others take new space for old bytes: btrfs, ZFS and bcachefs always or after a snapshot, XFS after a
-     * copy that shares its blocks, and an overlay does what the file system below does.
+     * File systems that always overwrite in place. Others allocate new blocks: btrfs, ZFS and bcachefs always or after
+     * a snapshot, XFS after a reflink copy, and an overlay whenever the underlying file system does.
      */
     private static final Set<String> IN_PLACE = Set.of("ext2", "ext3", "ext4", "tmpfs");
 
@@ -24,14 +24,15 @@ final class FileSystemKind {
 
     private FileSystemKind() {}
 
-    /** Whether space that a file was given is its own for good, so that memory mapped to it can always be written. */
+    /** Whether overwriting allocated blocks never needs new space, so that writes to mapped memory cannot fail. */
     static boolean writesInPlace(Path directory) {
         return IN_PLACE.contains(of(directory));
     }
 
     /**
-     * Asks btrfs to write in place what is made in a directory from now on, as far as no snapshot shares it: a full disk then takes
-     * records as long as the present segment has room. Java cannot set the mark, a program can.
+     * On btrfs, disables copy-on-write for new files in a directory, except for blocks that a snapshot shares. A full
+     * disk then accepts records as long as the current segment has room. Java cannot set the attribute, so this runs
+     * {@code chattr}.
      */
     static void preferInPlace(Path directory) {
         if (!of(directory).equals(BTRFS)) {

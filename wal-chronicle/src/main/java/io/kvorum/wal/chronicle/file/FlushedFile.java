@@ -3,7 +3,7 @@ package io.kvorum.wal.chronicle.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The file of a segment that is written to: who reads it or makes it durable has what the appender still holds written first. */
+/** The file of the active segment. Reads and syncs first flush the appender's buffer. */
 public record FlushedFile(SegmentFile file, SegmentAppender appender) implements SegmentFile {
     @Override
     public int read(ByteBuffer target, long position) throws IOException {

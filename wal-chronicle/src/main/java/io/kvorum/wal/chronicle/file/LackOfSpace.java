@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Tells lack of space from other failures.
+ * Distinguishes a full disk from other I/O failures.
  *
- * <p>Java hands over the system's message but not its number, and the message is in the language of the process. So a device
- * that is always full is asked how it reads here. There is none that is always over its quota: the system's catalogue that has
- * the one message has the other.
+ * <p>Java exposes the system's error message but not errno, and the message is localized. So this class writes to
+ * {@code /dev/full} to learn the local text of ENOSPC. No such device exists for EDQUOT, so that text comes from the
+ * libc message catalogue that contains the first one.
  */
 public final class LackOfSpace {
     private static final String FULL = "No space left on device";
@@ -33,7 +33,7 @@ public final class LackOfSpace {
         return false;
     }
 
-    /** The failure of a write: a {@link NoSpaceException} if it is one. */
+    /** Converts a write failure to a {@link NoSpaceException} if the disk or a quota is full. */
     static IOException named(IOException failure) {
         return isSaidBy(failure.getMessage()) ? new NoSpaceException(failure) : failure;
     }
@@ -46,7 +46,7 @@ public final class LackOfSpace {
                         || message.contains(Words.OVER_QUOTA_HERE));
     }
 
-    /** The messages in the language of this process; asked for at the first failure. */
+    /** The messages in this process's locale; determined at the first failure. */
     private static final class Words {
         static final String FULL_HERE = askDevice();
         static final String OVER_QUOTA_HERE =
@@ -58,7 +58,7 @@ public final class LackOfSpace {
                 return FULL;
             } catch (IOException refused) {
                 String message = refused.getMessage();
-                // Without the device the message has its name
+                // If the device is missing, the message contains its path
                 return message == null || message.contains(FULL_DEVICE.toString()) ? FULL : message;
             }
         }

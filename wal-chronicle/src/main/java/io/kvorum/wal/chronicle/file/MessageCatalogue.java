@@ -22,8 +22,8 @@ final class MessageCatalogue {
     private MessageCatalogue() {}
 
     /**
-     * How a message reads in the language in which {@code known} reads {@code inLanguage}; {@code wanted} itself if that language is
-     * not found.
+     * Translates {@code wanted} into the language in which {@code known} translates to {@code inLanguage}. Returns
+     * {@code wanted} if there is no such language.
      */
     static String translate(String wanted, String known, String inLanguage) {
         try (DirectoryStream<Path> languages = Files.newDirectoryStream(CATALOGUES)) {
@@ -42,7 +42,7 @@ final class MessageCatalogue {
         return wanted;
     }
 
-    /** The translations of some messages; what is no catalogue has none. */
+    /** The translations of some messages; empty if the bytes are not a valid catalogue. */
     private static Map<String, String> read(byte[] bytes, String... messages) {
         Map<String, String> found = new HashMap<>();
         ByteBuffer file = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
@@ -64,7 +64,7 @@ final class MessageCatalogue {
         return found;
     }
 
-    /** @param entry where length and place of a text are */
+    /** @param entry the position of the string's length and offset */
     @SuppressWarnings("ByteBufferBackingArray") // the buffer is made above, around a whole array
     private static String text(ByteBuffer file, int entry) {
         return new String(file.array(), file.getInt(entry + Integer.BYTES), file.getInt(entry), StandardCharsets.UTF_8);

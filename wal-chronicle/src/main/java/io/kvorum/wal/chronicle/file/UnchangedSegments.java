@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A log's files for who only reads them. Recovery notes on the disk how far the log goes, and takes away what it does not need: for one
- * that hands over records and ends, that is of no use, and is left out.
+ * Read-only access to a log's files. Recovery normally records the end of the log on disk and deletes unneeded files. A
+ * reader that only extracts records needs neither, so all modifications are ignored.
  */
 public final class UnchangedSegments implements SegmentFiles {
     @Override

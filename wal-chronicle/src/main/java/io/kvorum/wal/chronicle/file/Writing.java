@@ -1,16 +1,13 @@
 package io.kvorum.wal.chronicle.file;
 
-/**
- * How records get into a segment that has its space for good. Where a file system takes new space for old bytes, it is always {@link
- * #EACH}.
- */
+/** How records are written to a preallocated segment. A copy-on-write file system always uses {@link #EACH}. */
 public enum Writing {
     /** By Chronicle, into mapped memory. */
     MAPPED,
 
-    /** By one call for all that wait for a sync. */
+    /** With one system call for all records that wait for a sync. */
     GATHERED,
 
-    /** By a call for each, which tells the writer at once if there is no space. */
+    /** With one system call per record, so that the writer detects a full disk immediately. */
     EACH
 }

@@ -4,7 +4,10 @@ import io.kvorum.wal.chronicle.file.FileWindow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Walks over the intact records and heads of a segment file whose framing cannot be trusted, whatever is between them. One thread. */
+/**
+ * Iterates over the intact records and segment headers of a file whose framing cannot be trusted, skipping anything
+ * between them. Not thread-safe.
+ */
 public final class IntactRecords {
     private static final int ALIGNMENT = 4;
 
@@ -18,7 +21,7 @@ public final class IntactRecords {
         this.scan = new TailScan(window, logIdentity);
     }
 
-    /** Goes to the next one; false behind the last. */
+    /** Advances to the next record or segment header; false after the last. */
     public boolean next() throws IOException {
         position = scan.next(next, window.fileBytes());
         if (position < 0) {
@@ -33,12 +36,12 @@ public final class IntactRecords {
         return window.at(position);
     }
 
-    /** Whether it is a record of the layer above, and no head of a segment. */
+    /** Whether this is a data record rather than a segment header. */
     public boolean isRecord() {
         return RecordFormat.kind(window.buffer(), at()) == RecordFormat.KIND_RECORD;
     }
 
-    /** Of a head, the LSN of the segment's first record. */
+    /** The record's LSN; for a segment header, that of the segment's first record. */
     public long lsn() {
         return RecordFormat.lsn(window.buffer(), at());
     }

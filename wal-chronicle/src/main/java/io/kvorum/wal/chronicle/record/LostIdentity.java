@@ -7,11 +7,11 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
- * Finds the identity of a log whose file FORMAT got lost, by its records.
+ * Recovers the identity of a log from its records when the file FORMAT is lost.
  *
- * <p>The identity is the first thing that each checksum covers, and all that is left of it behind its eight bytes are the 32 bits of the
- * checksum so far. So there is a number of 32 bits that stands for it with every record. Each bit of that number changes a checksum in its own
- * way, whatever the others are; which ones are set follows from one record whose checksum is known.
+ * <p>Every checksum starts with the eight bytes of the identity, which leave only 32 bits of CRC state. So there is a
+ * 32-bit number that is equivalent to the identity for every record. The CRC is linear: each bit of that number changes
+ * a checksum independently of the others, so one record with a known checksum determines all bits.
  */
 public final class LostIdentity {
     private static final int BITS = 32;
@@ -19,7 +19,9 @@ public final class LostIdentity {
 
     private LostIdentity() {}
 
-    /** What stands for the identity in the checksums of a segment; empty if its first document is damaged, too. */
+    /**
+     * Returns a value equivalent to the identity in a segment's checksums; empty if its first document is corrupt too.
+     */
     public static OptionalLong find(FileWindow window) throws IOException {
         int length = (int) Math.min(SEARCHED_BYTES, window.fileBytes());
         if (!window.require(0, length)) {
@@ -31,7 +33,8 @@ public final class LostIdentity {
             long payloadMax = (long) start + length - at - RecordFormat.HEADER_BYTES;
             if (bytes.getInt(at) == RecordFormat.MAGIC && RecordFormat.plausible(bytes, at, payloadMax)) {
                 long identity = Integer.toUnsignedLong(solve(bytes, at));
-                // With one record there is always a number that fits; with a second one it is the right one.
+                // Any single record has a solution. The scan skips identity records, so if the solution came from one,
+                // a second record must confirm it.
                 if (new TailScan(window, identity).next(0, length) >= 0) {
                     return OptionalLong.of(identity);
                 }
@@ -44,7 +47,7 @@ public final class LostIdentity {
         return OptionalLong.empty();
     }
 
-    /** By elimination, bit by bit of the checksum. */
+    /** Solves for the identity by Gaussian elimination over the bits of the checksum. */
     private static int solve(ByteBuffer bytes, int at) {
         int none = checksum(bytes, at, 0);
         int wanted = none ^ RecordFormat.checksum(bytes, at);

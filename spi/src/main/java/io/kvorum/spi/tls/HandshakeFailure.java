@@ -47,7 +47,7 @@ public final class HandshakeFailure {
                     "the other side does not support the requested application protocol (ALPN)"));
 
     /** Failures detected on this side, keyed by a substring of the library's message. */
-    private static final Map<String, String> OWN = Map.ofEntries(
+    private static final Map<String, String> LOCAL_FAILURES = Map.ofEntries(
             Map.entry("PEER_DID_NOT_RETURN_A_CERTIFICATE", "the other side presented no usable certificate"),
             Map.entry("Empty client certificate chain", "the other side presented no usable certificate"),
             Map.entry(
@@ -98,7 +98,7 @@ public final class HandshakeFailure {
             return meaning.replace("%s", shown.length == 0 ? "this side's certificate" : described(shown[0]))
                     + " (alert " + name + ")";
         }
-        return OWN.entrySet().stream()
+        return LOCAL_FAILURES.entrySet().stream()
                 .filter(known -> text.contains(known.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()

@@ -20,27 +20,27 @@ final class BackgroundErrors {
     private final NodeRuntime runtime;
     private final Lane lane;
     private final Health health;
-    private final Supplier<Store> present;
+    private final Supplier<Store> currentStore;
     private volatile @Nullable Cancellable timer;
     private volatile boolean closed;
 
-    /** @param present returns the current store, already entered; throws {@link StorageException} if there is none */
-    BackgroundErrors(NodeRuntime runtime, Lane lane, Health health, Supplier<Store> present) {
+    /** @param currentStore returns the current store, already entered; throws {@link StorageException} if none */
+    BackgroundErrors(NodeRuntime runtime, Lane lane, Health health, Supplier<Store> currentStore) {
         this.runtime = runtime;
         this.lane = lane;
         this.health = health;
-        this.present = present;
+        this.currentStore = currentStore;
     }
 
     void start() {
         if (!closed) {
-            timer = runtime.schedule(lane, PAUSE, this::look);
+            timer = runtime.schedule(lane, PAUSE, this::check);
         }
     }
 
-    private void look() {
+    private void check() {
         try {
-            Store store = present.get();
+            Store store = currentStore.get();
             try {
                 if (store.database().getAggregatedLongProperty(COUNT) > 0) {
                     health.failInBackground(new StorageException(

@@ -65,7 +65,7 @@ final class Generations {
         if (!Files.exists(directory)) {
             throw damaged("names " + directory.getFileName() + ", which is missing");
         }
-        requireHead(directory);
+        requireManifest(directory);
         return directory;
     }
 
@@ -73,17 +73,17 @@ final class Generations {
      * Checks RocksDB's own CURRENT and MANIFEST files. If one is missing, RocksDB reports only a read error, and might
      * create an empty database.
      */
-    private static void requireHead(Path directory) throws IOException {
+    private static void requireManifest(Path directory) throws IOException {
         Path name = directory.resolve(CURRENT);
         if (!Files.exists(name)) {
             throw new StorageCorruptionException("file " + name + " is missing, but its directory contains data", null);
         }
-        String head = new String(Files.readAllBytes(name), StandardCharsets.ISO_8859_1).strip();
-        if (!head.matches("MANIFEST-[0-9]+")) {
+        String manifest = new String(Files.readAllBytes(name), StandardCharsets.ISO_8859_1).strip();
+        if (!manifest.matches("MANIFEST-[0-9]+")) {
             throw new StorageCorruptionException("file " + name + " does not name a MANIFEST file", null);
         }
-        if (!Files.exists(directory.resolve(head))) {
-            throw new StorageCorruptionException("file " + directory.resolve(head) + " is missing", null);
+        if (!Files.exists(directory.resolve(manifest))) {
+            throw new StorageCorruptionException("file " + directory.resolve(manifest) + " is missing", null);
         }
     }
 

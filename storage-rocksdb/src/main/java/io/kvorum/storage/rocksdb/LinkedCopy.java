@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * the other, small files are copied. Writes to the copy never change the original directory.
  */
 final class LinkedCopy extends StorageDecorator {
-    private static final String ROWS = ".sst";
+    private static final String SST_SUFFIX = ".sst";
 
     private final Path copy;
 
@@ -38,7 +38,7 @@ final class LinkedCopy extends StorageDecorator {
         }
         try {
             link(context.directory(), copy);
-            return new LinkedCopy(opener.apply(new Elsewhere(context, copy)), copy);
+            return new LinkedCopy(opener.apply(new CopyContext(context, copy)), copy);
         } catch (IOException | UncheckedIOException failed) {
             delete(copy);
             throw new ComponentException("cannot read " + context.directory() + ": " + failed.getMessage(), failed);
@@ -55,7 +55,7 @@ final class LinkedCopy extends StorageDecorator {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path file : all.skip(1).toList()) {
                 Path place = to.resolve(from.relativize(file).toString());
-                if (file.getFileName().toString().endsWith(ROWS)) {
+                if (file.getFileName().toString().endsWith(SST_SUFFIX)) {
                     linkOrCopy(file.toAbsolutePath(), place);
                 } else {
                     Files.copy(file, place);
@@ -96,7 +96,7 @@ final class LinkedCopy extends StorageDecorator {
         }
     }
 
-    private record Elsewhere(StorageContext context, Path directory) implements StorageContext {
+    private record CopyContext(StorageContext context, Path directory) implements StorageContext {
         @Override
         public NodeRuntime runtime() {
             return context.runtime();

@@ -49,16 +49,16 @@ final class Merge implements Runnable {
     private void merge(Store store) {
         for (Column column : store.columns()) {
             try {
-                requireWanted();
+                requireNotCancelled();
                 store.database().compactRange(column.handle(), null, null, options);
             } catch (RocksDBException failed) {
-                requireWanted();
+                requireNotCancelled();
                 throw store.health().fail("RocksDB failed to compact the files in " + store.directory(), failed);
             }
         }
     }
 
-    private void requireWanted() {
+    private void requireNotCancelled() {
         if (cancelled) {
             throw new CancellationException("defragmentation was cancelled");
         }

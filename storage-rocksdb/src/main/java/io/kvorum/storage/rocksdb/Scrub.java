@@ -23,7 +23,7 @@ final class Scrub {
     private final NodeRuntime runtime;
     private final Lane lane;
     private final long bytesPerTurn;
-    private final Supplier<Store> present;
+    private final Supplier<Store> currentStore;
     private final Metrics.Counter bytes;
 
     // Confined to the lane: the current keyspace, and the last key read, at which the next step starts
@@ -33,12 +33,12 @@ final class Scrub {
     private volatile @Nullable Cancellable timer;
     private volatile boolean closed;
 
-    /** @param present returns the current store, already entered; throws {@link StorageException} if there is none */
-    Scrub(NodeRuntime runtime, Lane lane, long bytesPerSecond, Supplier<Store> present) {
+    /** @param currentStore returns the current store, already entered; throws {@link StorageException} if none */
+    Scrub(NodeRuntime runtime, Lane lane, long bytesPerSecond, Supplier<Store> currentStore) {
         this.runtime = runtime;
         this.lane = lane;
         this.bytesPerTurn = bytesPerSecond;
-        this.present = present;
+        this.currentStore = currentStore;
         this.bytes = runtime.metrics()
                 .counter("kvorum_storage_scrubbed_bytes_total", "Bytes of rows compared with their checksums.");
     }
@@ -52,9 +52,9 @@ final class Scrub {
 
     private void turn() {
         try {
-            Store store = present.get();
+            Store store = currentStore.get();
             try {
-                look(store);
+                verifyRows(store);
             } finally {
                 store.leave();
             }
@@ -65,7 +65,7 @@ final class Scrub {
         start();
     }
 
-    private void look(Store store) {
+    private void verifyRows(Store store) {
         long left = bytesPerTurn;
         while (left > 0) {
             if (column >= store.columns().size()) {

@@ -86,9 +86,9 @@ final class Mirror implements InvocationHandler {
         if (answer == null) {
             return null;
         }
-        Class<?> face = INTERFACES.get(answer.getClass().getName());
-        return face == null
+        Class<?> type = INTERFACES.get(answer.getClass().getName());
+        return type == null
                 ? answer
-                : Proxy.newProxyInstance(Mirror.class.getClassLoader(), new Class<?>[] {face}, new Mirror(answer));
+                : Proxy.newProxyInstance(Mirror.class.getClassLoader(), new Class<?>[] {type}, new Mirror(answer));
     }
 }

@@ -39,14 +39,14 @@ public final class Await {
      * @param what describes the expected value in the error message
      * @throws AssertionError if the time limit expires first
      */
-    public static <T> T answer(Duration limit, Supplier<String> what, Supplier<Optional<T>> question) {
-        return answerWithin(limit, question)
+    public static <T> T answer(Duration limit, Supplier<String> what, Supplier<Optional<T>> probe) {
+        return pollWithin(limit, probe)
                 .orElseThrow(() -> new AssertionError("timed out after " + limit + ": " + what.get()));
     }
 
     /** Returns whether the condition became true within the time limit. */
     public static boolean holdsWithin(Duration limit, BooleanSupplier condition) {
-        return answerWithin(limit, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty())
+        return pollWithin(limit, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty())
                 .isPresent();
     }
 
@@ -55,15 +55,15 @@ public final class Await {
         holdsWithin(duration, () -> false);
     }
 
-    private static <T> Optional<T> answerWithin(Duration limit, Supplier<Optional<T>> question) {
+    private static <T> Optional<T> pollWithin(Duration limit, Supplier<Optional<T>> probe) {
         long deadline = System.nanoTime() + limit.toNanos();
-        Optional<T> answer = question.get();
+        Optional<T> answer = probe.get();
         while (answer.isEmpty()) {
             if (System.nanoTime() - deadline > 0) {
-                return question.get();
+                return probe.get();
             }
             LockSupport.parkNanos(PAUSE_NANOS);
-            answer = question.get();
+            answer = probe.get();
         }
         return answer;
     }

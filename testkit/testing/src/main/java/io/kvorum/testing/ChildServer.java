@@ -21,7 +21,7 @@ final class ChildServer {
     private static void endWithParent() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException alsoTheEnd) {
+        } catch (IOException parentExited) {
             // A read error also means that the parent has exited.
         }
         Runtime.getRuntime().halt(ChildProcess.KILLED);

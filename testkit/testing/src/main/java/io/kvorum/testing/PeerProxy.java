@@ -25,7 +25,7 @@ public final class PeerProxy implements AutoCloseable {
 
     private final ServerSocket listener;
     private final int target;
-    private final Set<Passage> passages = ConcurrentHashMap.newKeySet();
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final Set<Long> cutProcesses = ConcurrentHashMap.newKeySet();
     private final Map<Long, Duration> delays = new ConcurrentHashMap<>();
     private final AtomicLong swallowed = new AtomicLong();
@@ -81,7 +81,7 @@ public final class PeerProxy implements AutoCloseable {
         allCut = false;
         cutProcesses.clear();
         delays.clear();
-        passages.stream().filter(passage -> passage.damaged).forEach(Passage::close);
+        connections.stream().filter(connection -> connection.damaged).forEach(Connection::close);
     }
 
     /** Returns the number of dropped data chunks and connection attempts, so that a test can check that its fault took effect. */
@@ -92,23 +92,23 @@ public final class PeerProxy implements AutoCloseable {
     private void accept() {
         while (!listener.isClosed()) {
             try {
-                Passage passage = new Passage(listener.accept());
-                passages.add(passage);
-                start("peer-proxy-connect", passage::open);
+                Connection connection = new Connection(listener.accept());
+                connections.add(connection);
+                start("peer-proxy-connect", connection::open);
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private final class Passage {
-        private final Socket near;
-        private final Socket far = new Socket();
+    private final class Connection {
+        private final Socket inbound;
+        private final Socket outbound = new Socket();
         private volatile long processId;
         private volatile boolean damaged;
 
-        Passage(Socket near) {
-            this.near = near;
+        Connection(Socket inbound) {
+            this.inbound = inbound;
         }
 
         boolean isCut() {
@@ -116,17 +116,17 @@ public final class PeerProxy implements AutoCloseable {
         }
 
         void open() {
-            processId = SocketOwners.processOf(near.getPort());
+            processId = SocketOwners.processOf(inbound.getPort());
             try {
                 if (isCut()) {
                     noteLoss();
-                    near.getInputStream().transferTo(OutputStream.nullOutputStream());
+                    inbound.getInputStream().transferTo(OutputStream.nullOutputStream());
                     close();
                     return;
                 }
-                far.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
-                start("peer-proxy-back", () -> pump(far, near));
-                pump(near, far);
+                outbound.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
+                start("peer-proxy-back", () -> pump(outbound, inbound));
+                pump(inbound, outbound);
             } catch (IOException ended) {
                 close();
             }
@@ -161,10 +161,10 @@ public final class PeerProxy implements AutoCloseable {
         }
 
         void close() {
-            passages.remove(this);
+            connections.remove(this);
             try {
-                near.close();
-                far.close();
+                inbound.close();
+                outbound.close();
             } catch (IOException ignored) {
                 // Nothing more can be done with these sockets.
             }
@@ -179,6 +179,6 @@ public final class PeerProxy implements AutoCloseable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        passages.forEach(Passage::close);
+        connections.forEach(Connection::close);
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
  * connect from the same address, so this is the only way to tell them apart from outside.
  */
 final class SocketOwners {
-    private static final int NOBODY = -1;
+    private static final int UNKNOWN_PROCESS = -1;
     private static final int LOCAL_ADDRESS = 1;
     private static final int INODE = 9;
 
@@ -32,9 +32,9 @@ final class SocketOwners {
             for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
                 collect(Path.of(table), localPort, links);
             }
-            return links.isEmpty() ? NOBODY : holderOf(links);
+            return links.isEmpty() ? UNKNOWN_PROCESS : holderOf(links);
         } catch (IOException | DirectoryIteratorException unreadable) {
-            return NOBODY;
+            return UNKNOWN_PROCESS;
         }
     }
 
@@ -59,7 +59,7 @@ final class SocketOwners {
                 }
             }
         }
-        return NOBODY;
+        return UNKNOWN_PROCESS;
     }
 
     private static boolean holds(Path descriptors, Set<String> links) {

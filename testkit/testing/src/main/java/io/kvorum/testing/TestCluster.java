@@ -160,8 +160,8 @@ public final class TestCluster implements AutoCloseable {
         });
     }
 
-    private <T> T await(String what, Supplier<Optional<T>> question) {
-        return Await.answer(AWAIT_LIMIT, () -> what + " of " + members, question);
+    private <T> T await(String what, Supplier<Optional<T>> probe) {
+        return Await.answer(AWAIT_LIMIT, () -> what + " of " + members, probe);
     }
 
     /** Returns a running member that is not the leader. */
@@ -331,8 +331,8 @@ public final class TestCluster implements AutoCloseable {
 
     private void enableUsers() {
         if (!users.isEmpty()) {
-            try (EtcdClient nobody = newClient(members, false)) {
-                users.enable(nobody);
+            try (EtcdClient anonymous = newClient(members, false)) {
+                users.enable(anonymous);
             }
             members.forEach(member -> member.askAs(this::client));
         }

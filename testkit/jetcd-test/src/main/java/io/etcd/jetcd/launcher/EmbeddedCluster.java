@@ -50,7 +50,7 @@ final class EmbeddedCluster implements EtcdCluster {
         if (started == null) {
             KvorumCluster.Builder builder = KvorumCluster.of(members.size());
             if (ssl) {
-                certify(builder);
+                configureTls(builder);
             }
             flags.forEach(builder::setting);
             started = builder.start();
@@ -88,7 +88,7 @@ final class EmbeddedCluster implements EtcdCluster {
     }
 
     /** Uses the test's certificate if it is on the class path. Clients trust its CA, or skip verification. */
-    private void certify(KvorumCluster.Builder builder) {
+    private void configureTls(KvorumCluster.Builder builder) {
         builder.tls();
         try (InputStream certificate = resource("ssl/cert/etcd0.pem");
                 InputStream key = resource("ssl/cert/etcd0-key.pem")) {

@@ -124,10 +124,10 @@ public abstract class ClientTransportContract {
     }
 
     private String read(TransportClient client) {
-        return assertTimeoutPreemptively(patience(), client::read, "timed out waiting for a response from the server");
+        return assertTimeoutPreemptively(timeout(), client::read, "timed out waiting for a response from the server");
     }
 
-    private Duration patience() {
+    private Duration timeout() {
         return Duration.ofSeconds(patienceSeconds());
     }
 
@@ -163,7 +163,7 @@ public abstract class ClientTransportContract {
 
     /** Each protocol rejects a request in its own way, possibly by closing the connection. */
     private void assertRefused(TransportClient client, String value) {
-        Throwable refusal = catchThrowable(() -> assertTimeoutPreemptively(patience(), () -> {
+        Throwable refusal = catchThrowable(() -> assertTimeoutPreemptively(timeout(), () -> {
             client.put("k", value);
             return client.read();
         }));
@@ -342,7 +342,7 @@ public abstract class ClientTransportContract {
         Reply<RangeAnswer> reply = next(held);
         String large = "x".repeat(LARGE);
         assertTimeoutPreemptively(
-                patience(),
+                timeout(),
                 () -> reply.complete(ScriptedServices.found("k", large)),
                 "the thread that completes the response is blocked");
         assertThat(read(client).equals(large)).as("the response is complete").isTrue();
@@ -414,7 +414,7 @@ public abstract class ClientTransportContract {
         TransportClient client = client(node);
         client.get("k");
         RequestContext context = next(node.services().contexts());
-        assertTimeoutPreemptively(patience(), () -> node.transport().drain(Duration.ofMillis(100)));
+        assertTimeoutPreemptively(timeout(), () -> node.transport().drain(Duration.ofMillis(100)));
         assertThat(catchThrowable(() -> read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
         await(context::cancelled, "the cancellation");
     }

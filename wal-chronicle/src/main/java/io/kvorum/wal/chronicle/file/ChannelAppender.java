@@ -76,7 +76,7 @@ final class ChannelAppender implements SegmentAppender {
         } catch (NoSpaceException full) {
             dirty = true;
             buffer.clear();
-            forgetWord();
+            eraseLengthField();
             throw full;
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot write to a log segment", failure);
@@ -101,7 +101,7 @@ final class ChannelAppender implements SegmentAppender {
      * Erases the length field of a partially written document, so that readers ignore it until the next document
      * overwrites it. If even that write fails, recovery correctly treats the document as never synced.
      */
-    private void forgetWord() {
+    private void eraseLengthField() {
         try {
             file.write(ByteBuffer.allocate(DocumentFrame.LENGTH_BYTES), next);
         } catch (IOException stillFull) {

@@ -26,7 +26,7 @@ public final class LackOfSpace {
             // The JVM throws InternalError when mapped memory finds no space on the disk
             if (cause instanceof NoSpaceException
                     || cause instanceof InternalError
-                    || cause instanceof IOException && isSaidBy(cause.getMessage())) {
+                    || cause instanceof IOException && isNoSpaceMessage(cause.getMessage())) {
                 return true;
             }
         }
@@ -35,24 +35,24 @@ public final class LackOfSpace {
 
     /** Converts a write failure to a {@link NoSpaceException} if the disk or a quota is full. */
     static IOException named(IOException failure) {
-        return isSaidBy(failure.getMessage()) ? new NoSpaceException(failure) : failure;
+        return isNoSpaceMessage(failure.getMessage()) ? new NoSpaceException(failure) : failure;
     }
 
-    private static boolean isSaidBy(String message) {
+    private static boolean isNoSpaceMessage(String message) {
         return message != null
                 && (message.contains(FULL)
                         || message.contains(OVER_QUOTA)
-                        || message.contains(Words.FULL_HERE)
-                        || message.contains(Words.OVER_QUOTA_HERE));
+                        || message.contains(LocalizedMessages.FULL_HERE)
+                        || message.contains(LocalizedMessages.OVER_QUOTA_HERE));
     }
 
     /** The messages in this process's locale; determined at the first failure. */
-    private static final class Words {
-        static final String FULL_HERE = askDevice();
+    private static final class LocalizedMessages {
+        static final String FULL_HERE = probeDevice();
         static final String OVER_QUOTA_HERE =
                 FULL_HERE.equals(FULL) ? OVER_QUOTA : MessageCatalogue.translate(OVER_QUOTA, FULL, FULL_HERE);
 
-        private static String askDevice() {
+        private static String probeDevice() {
             try (FileChannel full = FileChannel.open(FULL_DEVICE, StandardOpenOption.WRITE)) {
                 full.write(ByteBuffer.allocate(1));
                 return FULL;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Looks each second whether a thread of RocksDB could not write or merge files: an idle member would not hear of it. RocksDB's listeners do not
- * help, as their Java side refuses the errors of stores without a log.
+ * Checks every second whether a background flush or compaction has failed, which an idle member would not notice
+ * otherwise. RocksDB's event listeners do not help: their Java binding rejects the errors of stores without a WAL.
  */
 final class BackgroundErrors {
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -20,27 +20,27 @@ final class BackgroundErrors {
     private final NodeRuntime runtime;
     private final Lane lane;
     private final Health health;
-    private final Supplier<Store> present;
+    private final Supplier<Store> currentStore;
     private volatile @Nullable Cancellable timer;
     private volatile boolean closed;
 
-    /** @param present gives the store to look at, entered; throws {@link StorageException} when there is none any more */
-    BackgroundErrors(NodeRuntime runtime, Lane lane, Health health, Supplier<Store> present) {
+    /** @param currentStore returns the current store, already entered; throws {@link StorageException} if none */
+    BackgroundErrors(NodeRuntime runtime, Lane lane, Health health, Supplier<Store> currentStore) {
         this.runtime = runtime;
         this.lane = lane;
         this.health = health;
-        this.present = present;
+        this.currentStore = currentStore;
     }
 
     void start() {
         if (!closed) {
-            timer = runtime.schedule(lane, PAUSE, this::look);
+            timer = runtime.schedule(lane, PAUSE, this::check);
         }
     }
 
-    private void look() {
+    private void check() {
         try {
-            Store store = present.get();
+            Store store = currentStore.get();
             try {
                 if (store.database().getAggregatedLongProperty(COUNT) > 0) {
                     health.failInBackground(new StorageException(
@@ -55,7 +55,7 @@ final class BackgroundErrors {
         } catch (RocksDBException unknown) {
             throw new IllegalStateException(COUNT, unknown);
         } catch (StorageException over) {
-            // Closed, or unusable, which was told of
+            // The storage is closed, or its failure has already been reported
             return;
         }
         start();

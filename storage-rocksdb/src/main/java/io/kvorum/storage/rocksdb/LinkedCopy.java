@@ -15,11 +15,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A storage that nobody uses, opened among the temporary files. RocksDB never changes a file with rows, so links to these are enough, and
- * only the small files beside them are copied: the directory stays as it is, whatever is written here.
+ * Opens a copy of an offline storage in a temporary directory. SST files are immutable, so they are linked, and only
+ * the other, small files are copied. Writes to the copy never change the original directory.
  */
 final class LinkedCopy extends StorageDecorator {
-    private static final String ROWS = ".sst";
+    private static final String SST_SUFFIX = ".sst";
 
     private final Path copy;
 
@@ -28,7 +28,7 @@ final class LinkedCopy extends StorageDecorator {
         this.copy = copy;
     }
 
-    /** @param opener opens what is in the directory of a context */
+    /** @param opener opens the storage in a context's directory */
     static StorageBackend open(StorageContext context, Function<StorageContext, StorageBackend> opener) {
         Path copy;
         try {
@@ -38,7 +38,7 @@ final class LinkedCopy extends StorageDecorator {
         }
         try {
             link(context.directory(), copy);
-            return new LinkedCopy(opener.apply(new Elsewhere(context, copy)), copy);
+            return new LinkedCopy(opener.apply(new CopyContext(context, copy)), copy);
         } catch (IOException | UncheckedIOException failed) {
             delete(copy);
             throw new ComponentException("cannot read " + context.directory() + ": " + failed.getMessage(), failed);
@@ -55,7 +55,7 @@ final class LinkedCopy extends StorageDecorator {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path file : all.skip(1).toList()) {
                 Path place = to.resolve(from.relativize(file).toString());
-                if (file.getFileName().toString().endsWith(ROWS)) {
+                if (file.getFileName().toString().endsWith(SST_SUFFIX)) {
                     linkOrCopy(file.toAbsolutePath(), place);
                 } else {
                     Files.copy(file, place);
@@ -68,7 +68,7 @@ final class LinkedCopy extends StorageDecorator {
         try {
             Files.createSymbolicLink(place, file);
         } catch (UnsupportedOperationException | IOException notAllowed) {
-            // As on Windows, for most users
+            // For example on Windows, where most users cannot create symbolic links
             Files.copy(file, place);
         }
     }
@@ -96,7 +96,7 @@ final class LinkedCopy extends StorageDecorator {
         }
     }
 
-    private record Elsewhere(StorageContext context, Path directory) implements StorageContext {
+    private record CopyContext(StorageContext context, Path directory) implements StorageContext {
         @Override
         public NodeRuntime runtime() {
             return context.runtime();

@@ -34,7 +34,7 @@ final class EmbeddedCluster implements EtcdCluster {
     }
 
     /**
-     * Also one that was stopped.
+     * Returns a member, even a stopped one.
      *
      * @throws IllegalStateException if the cluster was never started: its members have no addresses then
      */
@@ -50,7 +50,7 @@ final class EmbeddedCluster implements EtcdCluster {
         if (started == null) {
             KvorumCluster.Builder builder = KvorumCluster.of(members.size());
             if (ssl) {
-                certify(builder);
+                configureTls(builder);
             }
             flags.forEach(builder::setting);
             started = builder.start();
@@ -78,7 +78,7 @@ final class EmbeddedCluster implements EtcdCluster {
         }
     }
 
-    /** Ends a member; with the only one, the cluster. */
+    /** Stops a member, or closes the cluster if it is the only member. */
     synchronized void close(int number) {
         if (members.size() == 1) {
             close();
@@ -87,8 +87,8 @@ final class EmbeddedCluster implements EtcdCluster {
         }
     }
 
-    /** Clients trust the authority of the certificate that their tests have, or everything. */
-    private void certify(KvorumCluster.Builder builder) {
+    /** Uses the test's certificate if it is on the class path. Clients trust its CA, or skip verification. */
+    private void configureTls(KvorumCluster.Builder builder) {
         builder.tls();
         try (InputStream certificate = resource("ssl/cert/etcd0.pem");
                 InputStream key = resource("ssl/cert/etcd0-key.pem")) {

@@ -26,7 +26,7 @@ final class Scrub {
     private final Supplier<Store> currentStore;
     private final Metrics.Counter bytes;
 
-    // Confined to the lane: the current keyspace, and the last key read, at which the next step starts
+    // Confined to the lane: the current keyspace, and the key at which the next step starts
     private int column;
     private Bytes next = Bytes.EMPTY;
 

@@ -107,7 +107,12 @@ final class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "java..", "javax.naming..", "org.jspecify.annotations", "io.kvorum.formats", "io.kvorum.spi..");
+                    "java..",
+                    "javax.naming..",
+                    "com.sun.management",
+                    "org.jspecify.annotations",
+                    "io.kvorum.formats",
+                    "io.kvorum.spi..");
 
     @ArchTest
     static final ArchRule guiceStaysInTheCompositionRoot = noClasses()
@@ -161,6 +166,7 @@ final class ArchitectureTest {
                             "io.kvorum.spi.storage",
                             "com.google.protobuf..",
                             "com.github.benmanes.caffeine..",
+                            "org.jspecify.annotations",
                             "org.pcollections..",
                             "org.slf4j..")
                     .or(belongToAnyOf(

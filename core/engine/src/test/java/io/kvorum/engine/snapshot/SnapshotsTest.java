@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -251,6 +252,11 @@ class SnapshotsTest {
 
     /** Runs the loading lane's task on a thread of its own, and no other timer. */
     private record StoppedTime(NodeRuntime runtime) implements NodeRuntime {
+        @Override
+        public Optional<String> stuckLane() {
+            return runtime.stuckLane();
+        }
+
         @Override
         public Cancellable schedule(Lane lane, Duration delay, Runnable task) {
             if (lane.name().equals("snapshot-load")) {

@@ -26,6 +26,9 @@ final class HelpText {
               kvorum prepare
                 Speed up later startups by building a CDS archive or AOT cache. Run it once after installing Kvorum or updating Java.
 
+              kvorum await-founders [flags]
+                Wait until it is safe to restore a snapshot into a new cluster. The Helm chart runs it before a restore.
+
               kvorum --version
                 Show versions.
 

@@ -1,6 +1,7 @@
 package io.kvorum.ctl.cli;
 
 import java.io.InputStream;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,10 @@ public record Invocation(
 
     /** Resolves a file name against the working directory. */
     public Path file(String name) {
-        return directory.resolve(name);
+        try {
+            return directory.resolve(name);
+        } catch (InvalidPathException unusable) {
+            throw Failure.badArguments("cannot use the file name \"" + name + "\": file names must be valid UTF-8");
+        }
     }
 }

@@ -30,4 +30,9 @@ public interface NodeHealth {
 
     /** Whether this member is a learner, which does not vote and refuses most calls (R284). */
     boolean isLearner();
+
+    /** A sentence for the operator if this member hears from a leader, but cannot connect to it; otherwise empty. */
+    default Optional<String> connectionProblem() {
+        return Optional.empty();
+    }
 }

@@ -42,6 +42,7 @@ final class Core {
     final EngineConfig config;
     final MemberId self;
     final NodeRuntime runtime;
+    final PeerTransport peers;
     final Lane applyLane;
     final KnownLeader leader;
     final LeaseClock leaseClock;
@@ -66,6 +67,7 @@ final class Core {
         this.config = config;
         this.self = config.member().id();
         this.runtime = runtime;
+        this.peers = peers;
         this.applyLane = runtime.lane("apply", APPLY_CAPACITY, LaneKind.CALLS);
         this.leader = new KnownLeader(self);
         this.leaseClock = new LeaseClock(

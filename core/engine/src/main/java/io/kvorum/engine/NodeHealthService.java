@@ -5,6 +5,7 @@ import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.state.cluster.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +17,16 @@ final class NodeHealthService implements NodeHealth {
     private final ClusterState cluster;
     private final KnownLeader leader;
     private final BooleanSupplier users;
+    private final PeerTransport peers;
 
     /** @param users whether they are switched on */
-    NodeHealthService(EngineConfig config, ClusterState cluster, KnownLeader leader, BooleanSupplier users) {
+    NodeHealthService(
+            EngineConfig config, ClusterState cluster, KnownLeader leader, BooleanSupplier users, PeerTransport peers) {
         this.config = config;
         this.cluster = cluster;
         this.leader = leader;
         this.users = users;
+        this.peers = peers;
     }
 
     @Override
@@ -61,5 +65,19 @@ final class NodeHealthService implements NodeHealth {
                 .find(config.member().id())
                 .map(Member::getIsLearner)
                 .orElse(false);
+    }
+
+    @Override
+    public Optional<String> connectionProblem() {
+        return leader.leader()
+                .filter(id -> !id.equals(config.member().id()))
+                .filter(id ->
+                        peers.peerState(id).filter(state -> !state.connected()).isPresent())
+                .map(id -> "this member cannot connect to the leader " + id
+                        + cluster.view()
+                                .find(id)
+                                .map(member -> " at " + member.getPeerURLsList())
+                                .orElse("")
+                        + "; members must be able to connect to each other in both directions");
     }
 }

@@ -93,7 +93,7 @@ record ServiceWiring(
                 .add(Maintenance.class, maintenance(careCalls))
                 .add(
                         NodeHealth.class,
-                        new NodeHealthService(core.config, cluster(), core.leader, core.callers::areAsked))
+                        new NodeHealthService(core.config, cluster(), core.leader, core.callers::areAsked, core.peers))
                 .add(KeysV2.class, keysV2(calls, usersV2))
                 .add(AuthV2.class, new AuthV2Service(calls, core.proposals, passwords, usersV2))
                 .add(NodeStatistics.class, statistics)

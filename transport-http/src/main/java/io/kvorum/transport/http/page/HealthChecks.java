@@ -63,15 +63,23 @@ public final class HealthChecks {
             case "linearizable_read" ->
                 (exchange, outcome) -> {
                     if (serves.getAsBoolean()) {
-                        read.ask(exchange, false, outcome);
+                        read.ask(
+                                exchange,
+                                false,
+                                failure -> outcome.accept(failure == null ? null : withCause(failure)));
                     } else {
-                        outcome.accept("the member is not serving clients yet");
+                        outcome.accept(withCause("the member is not serving clients yet"));
                     }
                 };
             case "non_learner" ->
                 (exchange, outcome) -> outcome.accept(health.isLearner() ? "not supported for learner" : null);
             default -> throw new IllegalArgumentException("unknown check " + name);
         };
+    }
+
+    private String withCause(String failure) {
+        return failure
+                + health.connectionProblem().map(problem -> ": " + problem).orElse("");
     }
 
     private boolean isCorrupt() {

@@ -68,7 +68,7 @@
 
   <build>
     <plugins>
-      <!-- target/plugin is a folder as plugins/ of a server takes it: this jar, and RocksDB with its libraries for all systems -->
+      <!-- target/plugin is a folder as plugins/ of a server takes it: this jar, kvorum-formats, and RocksDB with its libraries for all systems -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -97,7 +97,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>rocksdbjni</includeArtifactIds>
+              <includeArtifactIds>kvorum-formats,rocksdbjni</includeArtifactIds>
               <outputDirectory>${project.build.directory}/plugin</outputDirectory>
             </configuration>
           </execution>

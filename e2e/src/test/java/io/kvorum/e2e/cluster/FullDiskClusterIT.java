@@ -103,6 +103,9 @@ final class FullDiskClusterIT {
         logDisk.fill();
         // As long as there is room in the segments that it has, a follower goes on.
         load.putLargeUntil("a follower that has no room for what the others have", () -> isStuck(full, waitsBefore));
+        load.putLargeUntil(
+                "a follower that can apply no more ahead of its log",
+                () -> Http.get(full.endpoint() + "/health").statusCode() == 503);
         injected.note("a full disk below the log of the follower " + full.name());
         load.awaitProgress("while the log of a follower was full");
         assertThat(cluster.leaderAmong(List.of(cluster.member(2), cluster.member(3))))

@@ -16,6 +16,7 @@ import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -39,6 +40,8 @@ final class RocksDbStorage implements StorageBackend {
     private static final long LOAD_BATCH_BYTES = 1 << 20;
 
     private static final int LOAD_BATCH_ROWS = 4_096;
+
+    private static final long DEFRAGMENT_RESERVE_BYTES = 8L << 20;
 
     private final StorageContext context;
     private final Generations generations;
@@ -294,7 +297,13 @@ final class RocksDbStorage implements StorageBackend {
 
     @Override
     public CompletionStage<Void> defragment() {
-        hold().leave();
+        // A write that fails for lack of space makes RocksDB unusable, so the worst case must fit: a copy of all files.
+        long needed = stats().onDisk() + DEFRAGMENT_RESERVE_BYTES;
+        File directory = context.directory().toFile();
+        if (merge.get() == null && directory.getTotalSpace() > 0 && directory.getUsableSpace() < needed) {
+            return CompletableFuture.failedFuture(new StorageException(
+                    "not enough disk space in " + directory + ": " + needed + " bytes are needed", null));
+        }
         Merge mine = new Merge(this);
         Merge running = merge.compareAndExchange(null, mine);
         if (running != null) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients see of slow disks on one, two and all of three members, in virtual time. The first member is the first leader. */
+/** Client latency and failures with slow disks on one, two and all of three members, in virtual time. The first member is the first leader. */
 class SlowDiskSimulationTest {
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build();

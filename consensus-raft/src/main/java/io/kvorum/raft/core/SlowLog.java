@@ -12,7 +12,7 @@ final class SlowLog {
     /** Consecutive slow samples before the first transfer. Doubles after each attempt, because writes wait during one. */
     private static final int SLOW_SAMPLES = 10;
 
-    /** What the leader should do. */
+    /** The leader's next action. */
     enum Verdict {
         STAY,
         /** Its syncs have taken more than twice as long as the others' for some time. */

@@ -106,10 +106,7 @@ final class Core {
                 proposals,
                 () -> state.cluster().view().alarms(),
                 usableDiskBytes,
-                () -> state.cluster().view().members().stream()
-                                .filter(member -> !member.getIsLearner())
-                                .count()
-                        <= 1);
+                () -> state.cluster().view().voters().size() <= 1);
         this.readLanes = new ReadLanes(runtime);
     }
 

@@ -30,7 +30,7 @@ final class WatchFeed implements Component {
         return hub;
     }
 
-    /** Tells once per election timeout whether a leader is known (R188), and has expired identities looked for. */
+    /** Tells once per election timeout whether a leader is known (R188), and checks for expired identities. */
     void watchLeader() {
         core.runtime.schedule(core.applyLane, core.config.timing().electionTimeout(), () -> {
             hub.leaderState(core.leader.isKnown());

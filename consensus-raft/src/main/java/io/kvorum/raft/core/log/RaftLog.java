@@ -199,7 +199,7 @@ public final class RaftLog {
     public void onStored(long sequence) {
         long before = stored();
         pipeline.stored(sequence);
-        for (long index = before + 1; index <= Math.min(stored(), handed); index++) {
+        for (long index = before + 1; index <= settled(); index++) {
             leadBytes -= window.get(index).bytes();
         }
     }

@@ -14,7 +14,7 @@ public final class FreeSpace {
     /** Below this, the journal no longer grows if it can be reused. */
     private static final long LOW_BYTES = 512L << 20;
 
-    /** What background work leaves for commits. */
+    /** Free space that background work must leave for commits. */
     private static final long RESERVE_BYTES = 8L << 20;
 
     private static final long RETRY_MILLISECONDS = 100;

@@ -82,6 +82,25 @@ class SlowDiskSimulationTest {
         assertThat(term()).isEqualTo(firstTerm);
     }
 
+    /** An election needs two syncs in a row, the candidate's and a voter's, and each is longer than the election timeout here. */
+    @ParameterizedTest
+    @CsvSource({"1500, 1500", "2500, 2500", "0, 2500"})
+    void slowMembersElectANewLeader(int firstMilliseconds, int secondMilliseconds) {
+        nodes.get(1).setSyncTime(Duration.ofMillis(firstMilliseconds));
+        nodes.get(2).setSyncTime(Duration.ofMillis(secondMilliseconds));
+        nodes.remove(0).crash(CrashLoss.NOTHING);
+
+        assertThat(simulation.runUntil(() -> leader() >= 0, LIMIT.multipliedBy(3)))
+                .as("a leader is elected")
+                .isTrue();
+
+        simulation.runFor(LIMIT);
+        long term = term();
+        slowestMedian(Duration.ofSeconds(20));
+        assertThat(failures).isZero();
+        assertThat(term()).isEqualTo(term).isLessThanOrEqualTo(firstTerm + 4);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aMemberThatCrashesAheadOfItsLogRestarts(boolean losesPower) {

@@ -1,8 +1,8 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.HardState;
 import io.kvorum.raft.core.message.Message;
 import io.kvorum.spi.MemberId;
+import java.util.Optional;
 
 /**
  * Campaigns in a new term. Its own vote counts only when it is durable: else a crash could take it back after it made a
@@ -41,8 +41,7 @@ final class Candidate extends Campaigner {
 
     @Override
     void onStored() {
-        HardState durable = member.log().pipeline().durableHardState();
-        if (durable.term() == member.term() && durable.vote().equals(member.vote())) {
+        if (!member.voteIsSyncing()) {
             vote(member.self(), true);
         }
     }
@@ -50,5 +49,10 @@ final class Candidate extends Campaigner {
     @Override
     public void onVoteResponse(MemberId from, Message.VoteResponse response) {
         vote(from, response.granted());
+    }
+
+    @Override
+    Optional<Candidate> openElection() {
+        return Optional.of(this);
     }
 }

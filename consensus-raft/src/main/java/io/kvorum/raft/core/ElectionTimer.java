@@ -21,8 +21,14 @@ final class ElectionTimer {
         elapsed = Math.max(elapsed, member.settings().electionTicks() - 1);
     }
 
-    /** One tick; true when the timeout has passed. */
+    /**
+     * One tick; true when the timeout has passed. The timer stands still while an election waits for this member's own sync: another
+     * election would wait for the same disk, and discard the votes of this one.
+     */
     boolean tick() {
+        if (member.leader().isEmpty() && member.voteIsSyncing()) {
+            return false;
+        }
         elapsed++;
         return elapsed >= timeout;
     }

@@ -130,6 +130,12 @@ final class MemberState {
         vote = Optional.of(candidate);
     }
 
+    /** Whether this member has voted in this term, and the vote is not durable yet. */
+    boolean voteIsSyncing() {
+        HardState durable = log.pipeline().durableHardState();
+        return vote.isPresent() && !(durable.term() == term && durable.vote().equals(vote));
+    }
+
     void setLeader(Optional<MemberId> newLeader) {
         if (leader.isPresent() && !leader.equals(newLeader)) {
             leaderBefore = leader;

@@ -2,11 +2,28 @@ package io.kvorum.raft.core;
 
 import io.kvorum.raft.core.message.Message;
 import io.kvorum.spi.MemberId;
+import java.util.Optional;
 
-/** Asks whether a campaign would succeed; its own term stays as it is. */
+/**
+ * Runs a pre-vote, which leaves the term unchanged. If an election of this term has timed out, its votes still count: they are late when
+ * the voters' disks are slow.
+ */
 final class PreCandidate extends Campaigner {
-    PreCandidate(MemberState member, Transitions transitions) {
+    private final Optional<Candidate> openElection;
+
+    PreCandidate(MemberState member, Transitions transitions, Optional<Candidate> openElection) {
         super(member, transitions);
+        this.openElection = openElection;
+    }
+
+    @Override
+    Optional<Candidate> openElection() {
+        return openElection;
+    }
+
+    @Override
+    public void onVoteResponse(MemberId from, Message.VoteResponse response) {
+        openElection.ifPresent(election -> election.onVoteResponse(from, response));
     }
 
     /** Asks everybody. Apart from the constructor, as it may end the role. */

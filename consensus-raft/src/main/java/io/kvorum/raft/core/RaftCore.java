@@ -434,7 +434,7 @@ public final class RaftCore implements Transitions {
         } else if (member.settings().preVote() && !transfer) {
             role.leave();
             member.setLeader(Optional.empty());
-            PreCandidate candidate = new PreCandidate(member, this);
+            PreCandidate candidate = new PreCandidate(member, this, role.openElection());
             role = candidate;
             candidate.begin();
         } else {

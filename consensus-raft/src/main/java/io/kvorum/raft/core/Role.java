@@ -39,6 +39,11 @@ abstract sealed class Role implements MessageHandler permits Follower, Campaigne
 
     abstract void readIndex(long requestId);
 
+    /** The election of the current term in which this member is a candidate, if it is undecided. */
+    Optional<Candidate> openElection() {
+        return Optional.empty();
+    }
+
     /** More of the log is durable. */
     void onStored() {}
 
@@ -61,6 +66,11 @@ abstract sealed class Role implements MessageHandler permits Follower, Campaigne
 
     @Override
     public void onPreVoteRequest(MemberId from, Message.PreVoteRequest request) {
+        if (member.voteIsSyncing()) {
+            // The vote may still decide the current election. A rejection could make the candidate give that election
+            // up.
+            return;
+        }
         boolean free = request.term() > member.term()
                 || member.vote().map(from::equals).orElse(member.leader().isEmpty());
         if (free && member.log().isUpToDate(request.lastIndex(), request.lastTerm())) {

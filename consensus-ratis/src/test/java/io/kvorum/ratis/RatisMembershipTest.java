@@ -129,10 +129,12 @@ final class RatisMembershipTest extends ClusterFixture {
         await(() -> configuration(follower).isEmpty(), "the follower to append the joint configuration");
         old.cut();
         follower.cut();
-        majority.forEach(ClusterMember::heal);
+        // A request that is still in flight would otherwise carry the removal to the majority, which would commit it
         awaitElectionTimeouts(old);
+        majority.forEach(ClusterMember::heal);
         ClusterMember successor = awaitLeaderOtherThan(old);
         proposeAll(successor, "after the removal was lost", 1);
+        assertThat(successor.machine().applied().membership().voters()).contains(follower.id());
         follower.heal();
         awaitCommands(1, follower);
         Await.result(successor.consensus().transferLeadership(follower.id()));

@@ -48,9 +48,6 @@ final class MapDbStorage implements StorageBackend {
     /** What MapDB can put together from the parts of a record, with distance. */
     static final long VALUE_BYTES_MAX = 256L << 20;
 
-    /** The free space is looked up whenever the uncommitted pages have grown by this much. */
-    private static final long SPACE_CHECK_BYTES = 1 << 20;
-
     private final StoreFiles files;
     private final FreeSpace space;
     private final StorageSettings settings;
@@ -58,6 +55,7 @@ final class MapDbStorage implements StorageBackend {
     private final StorageContext context;
     private final Lane flushLane;
     private final Lane rebuildLane;
+    private final Commits commits;
     private final ReentrantLock writer = new ReentrantLock();
     private final AtomicReference<StorageException> failure = new AtomicReference<>();
     private final AtomicReference<Rebuild> rebuild = new AtomicReference<>();
@@ -67,12 +65,6 @@ final class MapDbStorage implements StorageBackend {
     private final Metrics.Counter damages;
     private volatile Generation current;
     private volatile boolean closed;
-
-    /** Guarded by the writer's lock: the commit on its way or the last one; null at first. */
-    private Commit commit;
-
-    /** Guarded by the writer's lock. */
-    private long nextSpaceCheck = SPACE_CHECK_BYTES;
 
     /** Guarded by the writer's lock: null unless a rebuild runs. */
     private ChangedKeys changedKeys;
@@ -90,6 +82,7 @@ final class MapDbStorage implements StorageBackend {
         this.context = context;
         this.flushLane = context.runtime().lane("storage-flush", 16);
         this.rebuildLane = context.runtime().lane("storage-rebuild", 4, LaneKind.BACKGROUND);
+        this.commits = new Commits(flushLane, space, settings.uncommittedBytesMax(), this::fail);
         this.scrub = new Scrub(context.runtime(), rebuildLane, settings.scrubBytesPerSecond(), this::read);
         this.collector = new ValueCollector(this, context.runtime(), rebuildLane);
         // A view keeps all that it writes in memory, so it appends nothing to value files
@@ -207,22 +200,10 @@ final class MapDbStorage implements StorageBackend {
             if (changedKeys != null) {
                 changedKeys.add(batch);
             }
-            if (generation.uncommittedBytes() > settings.uncommittedBytesMax() || outgrowsDisk(generation)) {
-                startCommit(generation);
-            }
+            commits.startIfDue(generation);
         } finally {
             writer.unlock();
         }
-    }
-
-    /** A commit writes each page twice, and two commits overlap, so one may take a quarter of the free space. */
-    private boolean outgrowsDisk(Generation generation) {
-        long uncommitted = generation.uncommittedBytes();
-        if (uncommitted < nextSpaceCheck) {
-            return false;
-        }
-        nextSpaceCheck = uncommitted + SPACE_CHECK_BYTES;
-        return nextSpaceCheck > space.bytes() / 4 && (commit == null || commit.awaitBriefly());
     }
 
     private void applyTo(Generation generation, WriteBatch batch) {
@@ -265,31 +246,16 @@ final class MapDbStorage implements StorageBackend {
         writer.lock();
         try {
             Generation generation = usable();
-            if (commit != null && !commit.stage().isDone() && space.isLow()) {
+            Commit running = commits.running();
+            if (running != null && space.isLow()) {
                 // That commit may wait for space, which must not block the writer.
-                return commit.stage()
+                return running.stage()
                         .thenComposeAsync(
                                 done -> flush(), task -> context.runtime().schedule(flushLane, Duration.ZERO, task));
             }
-            return startCommit(generation).stage();
+            return commits.start(generation).stage();
         } finally {
             writer.unlock();
-        }
-    }
-
-    private Commit startCommit(Generation generation) {
-        endCommit();
-        nextSpaceCheck = SPACE_CHECK_BYTES;
-        commit = new Commit(generation, space, this::fail);
-        if (!flushLane.offer(commit)) {
-            commit.run();
-        }
-        return commit;
-    }
-
-    private void endCommit() {
-        if (commit != null) {
-            commit.finish();
         }
     }
 
@@ -319,8 +285,9 @@ final class MapDbStorage implements StorageBackend {
             Commit awaited;
             writer.lock();
             try {
-                started = commit == null || commit.stage().isDone();
-                awaited = started ? startCommit(usable()) : commit;
+                Commit running = commits.running();
+                started = running == null;
+                awaited = started ? commits.start(usable()) : running;
             } finally {
                 writer.unlock();
             }
@@ -431,11 +398,10 @@ final class MapDbStorage implements StorageBackend {
 
     /** Lets {@code next}, which is durable, take the place of the present store, as is prepared. Under the writer's lock. */
     private void install(Generation next) throws IOException {
-        endCommit();
+        commits.finish();
         Generation old = usable();
         generations.switchTo(next.directory());
         current = next;
-        commit = null;
         delete(old);
     }
 
@@ -621,7 +587,7 @@ final class MapDbStorage implements StorageBackend {
             if (closed) {
                 return;
             }
-            endCommit();
+            commits.finish();
             closed = true;
             current.close();
             current.values().close();

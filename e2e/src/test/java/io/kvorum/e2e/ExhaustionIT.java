@@ -46,6 +46,7 @@ final class ExhaustionIT {
         try (ServerProcess server = start(storage).openFilesMax(512).start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             client.put("first", "opens the connection");
+            double connectionsLimit = Http.metric(server.endpoint(), "kvorum_client_connections_limit");
             URI address = URI.create(server.endpoint());
             for (int i = 0; i < 512; i++) {
                 SocketChannel connection =
@@ -55,6 +56,7 @@ final class ExhaustionIT {
                         "GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));
             }
 
+            assertThat(connectionsLimit).isBetween(1.0, 511.0);
             write(client, 200, 500_000);
             for (int i = 0; i < 200; i++) {
                 assertThat(client.get(key(i)).getCount()).isOne();
@@ -106,6 +108,25 @@ final class ExhaustionIT {
             try (GrpcClient client = new GrpcClient(server.start().endpoint())) {
                 assertThat(count(client)).isEqualTo(keys / 2);
             }
+        }
+    }
+
+    @Test
+    void rocksDbRejectsADefragmentationThatCannotFit() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
+                ServerProcess server = start(
+                                "rocksdb",
+                                "--data-dir=" + disk.root().resolve("data"),
+                                "--wal-dir=" + directory.resolve("wal"))
+                        .start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            compact(client, write(client, 2_000, 1_000)).get();
+            disk.occupy(disk.freeBytes() - (8 << 20));
+
+            assertThatThrownBy(() -> client.maintenance().defragment(DefragmentRequest.getDefaultInstance()))
+                    .hasMessageContaining("not enough disk space");
+
+            assertThat(count(client)).isEqualTo(2_000);
         }
     }
 

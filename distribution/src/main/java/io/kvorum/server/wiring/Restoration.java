@@ -7,6 +7,7 @@ import com.google.inject.Provides;
 import com.google.inject.ProvisionException;
 import com.google.inject.Singleton;
 import com.google.inject.Stage;
+import io.kvorum.formats.DiskSpace;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.bootstrap.LocalDirectory;
 import io.kvorum.server.bootstrap.SystemNameService;
@@ -123,7 +124,7 @@ public final class Restoration {
 
     private static boolean isFullDisk(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (String.valueOf(cause.getMessage()).contains("No space left on device")) {
+            if (DiskSpace.reportsFull(cause)) {
                 return true;
             }
         }

@@ -1,5 +1,6 @@
 package io.kvorum.storage.rocksdb;
 
+import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
@@ -16,7 +17,6 @@ import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -299,8 +299,8 @@ final class RocksDbStorage implements StorageBackend {
     public CompletionStage<Void> defragment() {
         // A write that fails for lack of space makes RocksDB unusable, so the worst case must fit: a copy of all files.
         long needed = stats().onDisk() + DEFRAGMENT_RESERVE_BYTES;
-        File directory = context.directory().toFile();
-        if (merge.get() == null && directory.getTotalSpace() > 0 && directory.getUsableSpace() < needed) {
+        Path directory = context.directory();
+        if (merge.get() == null && DiskSpace.usableBytes(directory) < needed) {
             return CompletableFuture.failedFuture(new StorageException(
                     "not enough disk space in " + directory + ": " + needed + " bytes are needed", null));
         }

@@ -1,5 +1,6 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.formats.DiskSpace;
 import io.kvorum.state.mvcc.CheckpointFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +74,7 @@ final class IndexFile implements CheckpointFile {
 
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
-            if (unsynced == 0 && draft.toFile().getUsableSpace() < reserveBytes) {
+            if (unsynced == 0 && DiskSpace.usableBytes(draft) < reserveBytes) {
                 throw new IOException("less than " + (reserveBytes >> 20) + " MiB of disk space is free for " + draft);
             }
             ByteBuffer bytes = ByteBuffer.wrap(source, offset, length);

@@ -1,5 +1,6 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.ComponentException;
 import java.io.File;
 import java.io.IOException;
@@ -173,7 +174,7 @@ record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere) {
         long needed = dataIn(storage).stream()
                 .mapToLong(entry -> sizeOf(entry.toFile()))
                 .sum();
-        long free = needed == 0 ? 0 : Files.getFileStore(storage).getUsableSpace();
+        long free = needed == 0 ? 0 : DiskSpace.usableBytes(storage);
         if (free < needed) {
             throw new ComponentException("cannot rejoin: the damaged data in " + root
                     + " is kept, and a new copy needs "

@@ -1,6 +1,7 @@
 package io.kvorum.server.directory;
 
 import io.kvorum.engine.config.SnapshotLoading;
+import io.kvorum.formats.DiskSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -22,12 +23,6 @@ public final class SnapshotSpace {
             throw new UncheckedIOException("cannot clear the snapshot spool directory " + spools, failure);
         }
         Path storage = directory.of("storage");
-        return new SnapshotLoading(true, () -> usableBytes(storage));
-    }
-
-    /** Called four times a second, so it avoids {@code Files.getFileStore}, which reads the mount table. A size of 0 means unknown. */
-    private static long usableBytes(Path directory) {
-        long usable = directory.toFile().getUsableSpace();
-        return usable == 0 && directory.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : usable;
+        return new SnapshotLoading(true, () -> DiskSpace.usableBytes(storage));
     }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb.disk;
 
+import io.kvorum.formats.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -43,20 +44,12 @@ public final class DiskFiles implements StoreFiles {
 
     @Override
     public long usableBytes(Path directory) {
-        return usableBytesIn(directory);
+        return DiskSpace.usableBytes(directory);
     }
 
-    /** Java reports ENOSPC only as a message, which may be translated. */
     private static IOException classify(IOException failed, Path directory, long neededBytes) {
-        boolean full =
-                String.valueOf(failed.getMessage()).contains("No space left") || usableBytesIn(directory) < neededBytes;
+        boolean full = DiskSpace.reportsFull(failed) || DiskSpace.usableBytes(directory) < neededBytes;
         return full ? new DiskFullException("No space left on device: " + directory) : failed;
-    }
-
-    /** Some FUSE file systems report a size of 0. */
-    private static long usableBytesIn(Path directory) {
-        long usable = directory.toFile().getUsableSpace();
-        return usable == 0 && directory.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : usable;
     }
 
     @Override

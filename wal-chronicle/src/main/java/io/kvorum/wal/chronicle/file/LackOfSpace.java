@@ -1,23 +1,10 @@
 package io.kvorum.wal.chronicle.file;
 
+import io.kvorum.formats.DiskSpace;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
-/**
- * Distinguishes a full disk from other I/O failures.
- *
- * <p>Java exposes the system's error message but not errno, and the message is localized. So this class writes to
- * {@code /dev/full} to learn the local text of ENOSPC. No such device exists for EDQUOT, so that text comes from the
- * libc message catalogue that contains the first one.
- */
+/** Recognizes the ways in which a full disk reaches the log. */
 public final class LackOfSpace {
-    private static final String FULL = "No space left on device";
-    private static final String OVER_QUOTA = "Disk quota exceeded";
-    private static final Path FULL_DEVICE = Path.of("/dev/full");
-
     private LackOfSpace() {}
 
     /** Whether something failed because the disk or a quota is full. */
@@ -26,7 +13,7 @@ public final class LackOfSpace {
             // The JVM throws InternalError when mapped memory finds no space on the disk
             if (cause instanceof NoSpaceException
                     || cause instanceof InternalError
-                    || cause instanceof IOException && isNoSpaceMessage(cause.getMessage())) {
+                    || cause instanceof IOException && DiskSpace.reportsFull(cause)) {
                 return true;
             }
         }
@@ -35,32 +22,6 @@ public final class LackOfSpace {
 
     /** Converts a write failure to a {@link NoSpaceException} if the disk or a quota is full. */
     static IOException named(IOException failure) {
-        return isNoSpaceMessage(failure.getMessage()) ? new NoSpaceException(failure) : failure;
-    }
-
-    private static boolean isNoSpaceMessage(String message) {
-        return message != null
-                && (message.contains(FULL)
-                        || message.contains(OVER_QUOTA)
-                        || message.contains(LocalizedMessages.FULL_HERE)
-                        || message.contains(LocalizedMessages.OVER_QUOTA_HERE));
-    }
-
-    /** The messages in this process's locale; determined at the first failure. */
-    private static final class LocalizedMessages {
-        static final String FULL_HERE = probeDevice();
-        static final String OVER_QUOTA_HERE =
-                FULL_HERE.equals(FULL) ? OVER_QUOTA : MessageCatalogue.translate(OVER_QUOTA, FULL, FULL_HERE);
-
-        private static String probeDevice() {
-            try (FileChannel full = FileChannel.open(FULL_DEVICE, StandardOpenOption.WRITE)) {
-                full.write(ByteBuffer.allocate(1));
-                return FULL;
-            } catch (IOException refused) {
-                String message = refused.getMessage();
-                // If the device is missing, the message contains its path
-                return message == null || message.contains(FULL_DEVICE.toString()) ? FULL : message;
-            }
-        }
+        return DiskSpace.reportsFull(failure) ? new NoSpaceException(failure) : failure;
     }
 }

@@ -1,4 +1,4 @@
-package io.kvorum.wal.chronicle.file;
+package io.kvorum.formats;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,10 +4,10 @@ import java.util.regex.Pattern;
 
 /** An event after which the documentation withdraws some guarantees, and the violations that it can cause. All others still fail a run. */
 public enum Limit {
-    /** It can elect a second leader, or one that lacks committed entries. */
+    /** It can elect a second leader, or one that lacks committed entries and rejects its followers' acknowledgements of them. */
     VOTE_AFTER_ROLLBACK(
             "a vote after an undetected rollback",
-            "election safety|member \\S+ voted for|leader completeness|log matching|state-machine safety"),
+            "election safety|member \\S+ (voted for|rejected a message)|leader completeness|log matching|state-machine safety"),
 
     /** The corrupt members can outvote the intact ones in a hash check, or tie with them, so that no member is replaced. */
     SPREAD_CORRUPTION(

@@ -201,10 +201,13 @@ final class HealingFaults {
     }
 
     private boolean outdateFlags() {
-        if (!majorityEmptied) {
+        // These flags include --initial-cluster-state=existing, which rightly prevents a founding that has not happened
+        // yet.
+        boolean clusterExists = world.hadLeader() && !majorityEmptied;
+        if (clusterExists) {
             hosts.setFlagsOutdated(true);
         }
-        return !majorityEmptied;
+        return clusterExists;
     }
 
     private boolean unmount(Host host, Duration duration) {

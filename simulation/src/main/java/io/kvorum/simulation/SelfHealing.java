@@ -133,7 +133,8 @@ final class SelfHealing {
         }
         long corrupt = hosts.inService().stream()
                 .flatMap(host -> host.node().stream())
-                .filter(node -> world.membership().voters().contains(node.id()) && Divergence.affects(node))
+                .filter(node -> node.isAlive() && world.membership().voters().contains(node.id()))
+                .filter(Divergence::affects)
                 .count();
         return (2 * corrupt == world.membership().voters().size()
                         ? "half of the voters are corrupt: "

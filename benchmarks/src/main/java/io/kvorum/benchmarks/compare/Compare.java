@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -79,6 +80,15 @@ final class Compare implements Callable<Integer> {
             description = "Instead of workloads: puts at a fixed rate while a member that missed so many MiB catches up"
                     + " (if none given: ${FALLBACK-VALUE}).")
     private int catchUpMebibytes;
+
+    @Option(
+            names = "--slow-member",
+            arity = "0..1",
+            fallbackValue = "300",
+            paramLabel = "MS",
+            description = "Instead of workloads: latency while strace delays each sync of one member"
+                    + " (delay if none given: ${FALLBACK-VALUE}).")
+    private int slowSyncMilliseconds;
 
     @Option(names = "--no-empty-call", description = "Do not measure an empty gRPC call beside single servers.")
     private boolean withoutEmptyCall;
@@ -165,10 +175,14 @@ final class Compare implements Callable<Integer> {
                 .map(server -> new ServerCommand(
                         server.getKey(), members, List.of(server.getValue().split(" +")), directory))
                 .toList();
-        if (failoverRounds > 0 || catchUpMebibytes > 0) {
+        if (slowSyncMilliseconds > 0 && members < 3) {
+            throw new ParameterException(specification.commandLine(), "--slow-member needs --members=3");
+        }
+        if (failoverRounds > 0 || catchUpMebibytes > 0 || slowSyncMilliseconds > 0) {
             sideBySide(commands, running -> {
                 failover(running);
                 catchUp(running);
+                slowMember(running);
             });
             return 0;
         }
@@ -263,6 +277,17 @@ final class Compare implements Callable<Integer> {
             }
         }
         System.out.print(catchUp.table());
+    }
+
+    private void slowMember(List<MeasuredServer> running) throws InterruptedException {
+        if (slowSyncMilliseconds == 0) {
+            return;
+        }
+        SlowMember slowMember = new SlowMember(Duration.ofMillis(slowSyncMilliseconds), warmup, seconds);
+        for (MeasuredServer server : running) {
+            slowMember.run(server);
+        }
+        System.out.print(slowMember.table());
     }
 
     private void steadyRounds(

@@ -77,7 +77,9 @@ final class HealingFaults {
         boolean mayLeave = leaving > 0 && !host.isFounder();
         boolean hidden = !host.isMounted()
                 || host.node().filter(node -> losses.isHidden(node.id())).isPresent();
-        if (mayLeave || hidden || intact.isPresent() && !losses.canAfford(intact.get())) {
+        // Spread corruption can make a second member count as lost, and wiping both would destroy the majority.
+        boolean beyondGuarantees = !losses.exceededLimits().isEmpty();
+        if (mayLeave || hidden || beyondGuarantees || intact.isPresent() && !losses.canAfford(intact.get())) {
             return false;
         }
         if (!world.hadLeader()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.server.process.EmbeddedServers;
 import io.kvorum.server.process.PackagedServer;
+import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,6 +56,17 @@ final class LauncherIT {
                     + endpoints + "&& " + PROGRAM + " get --prefix ''" + endpoints + "| true";
             List<String> command = new ArrayList<>(List.of("bash", "-c", line));
             assertThat(run(command.toArray(String[]::new)).output()).isEqualTo("OK\n\\x6b\n\\xc3\\xa9\\xff\\x3f\n");
+        }
+    }
+
+    @Test
+    void aClosedStandardInputIsNeitherAValueNorAPassword() throws Exception {
+        for (String arguments : List.of("put k", "put k --from-file=-", "user add u --interactive=false")) {
+            Result result = run(
+                    "bash",
+                    "-c",
+                    PROGRAM + " --endpoints=127.0.0.1:" + ServerProcess.freePort() + " " + arguments + " <&-");
+            assertThat(result.status()).as(result.output()).isEqualTo(128);
         }
     }
 

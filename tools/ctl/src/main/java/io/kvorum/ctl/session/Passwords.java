@@ -41,7 +41,7 @@ public final class Passwords {
         return words[0];
     }
 
-    /** Reads one line and no byte beyond it. */
+    /** Reads one line and no byte beyond it. A byte order mark is not part of the password. */
     public static String readLine(InputStream in) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
@@ -55,6 +55,10 @@ public final class Passwords {
         }
         byte[] bytes = line.toByteArray();
         boolean crlf = bytes.length > 0 && bytes[bytes.length - 1] == '\r';
-        return Text.of(crlf ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
+        if (bytes.length > 1 && (bytes[0] == -1 && bytes[1] == -2 || bytes[0] == -2 && bytes[1] == -1)) {
+            throw Failure.badArguments("the password on standard input is in UTF-16; save it as UTF-8");
+        }
+        String text = Text.of(crlf ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 }

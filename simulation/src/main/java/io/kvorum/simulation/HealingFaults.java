@@ -203,8 +203,7 @@ final class HealingFaults {
     }
 
     private boolean outdateFlags() {
-        // These flags include --initial-cluster-state=existing, which rightly prevents a founding that has not happened
-        // yet.
+        // These flags include --initial-cluster-state=existing, which rightly prevents the first founding.
         boolean clusterExists = world.hadLeader() && !majorityEmptied;
         if (clusterExists) {
             hosts.setFlagsOutdated(true);

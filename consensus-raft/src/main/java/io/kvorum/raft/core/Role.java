@@ -67,8 +67,7 @@ abstract sealed class Role implements MessageHandler permits Follower, Campaigne
     @Override
     public void onPreVoteRequest(MemberId from, Message.PreVoteRequest request) {
         if (member.voteIsSyncing()) {
-            // The vote may still decide the current election. A rejection could make the candidate give that election
-            // up.
+            // The vote may still decide the current election, and a rejection could make its candidate give up.
             return;
         }
         boolean free = request.term() > member.term()

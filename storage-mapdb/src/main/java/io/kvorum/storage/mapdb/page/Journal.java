@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb.page;
 
+import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
 import io.kvorum.storage.mapdb.disk.StoreFile;
 import java.io.IOException;
@@ -127,6 +128,11 @@ public final class Journal implements AutoCloseable {
 
     /** Declares everything so far to be in the data file, durably, and begins anew at the front. */
     void reset() throws IOException {
+        reset(FreeSpace.Write::run);
+    }
+
+    /** The first write to a slot fills a hole in the file, so it needs disk space too. */
+    void reset(PageStore.Writer writer) throws IOException {
         epoch++;
         sequence = 0;
         end = RECORDS_START;
@@ -138,8 +144,10 @@ public final class Journal implements AutoCloseable {
                 .putLong(leaked);
         buffer.putLong(JournalRecord.checksum(buffer, 0, SLOT_BYTES - Long.BYTES) & 0xffffffffL);
         buffer.flip();
-        file.extend(RECORDS_START);
-        file.write(buffer, (epoch & 1) * SLOT_SPACING);
+        writer.run(() -> {
+            file.extend(RECORDS_START);
+            file.write(buffer.rewind(), (epoch & 1) * SLOT_SPACING);
+        });
         file.sync();
         buffer.clear();
         length = Math.max(length, RECORDS_START);

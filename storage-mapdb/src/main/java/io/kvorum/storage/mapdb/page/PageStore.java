@@ -174,7 +174,7 @@ public final class PageStore implements AutoCloseable {
     }
 
     /** Runs the writes of a commit. */
-    private interface Writer {
+    interface Writer {
         void run(FreeSpace.Write write) throws IOException;
     }
 
@@ -210,7 +210,7 @@ public final class PageStore implements AutoCloseable {
     private void checkpoint(Writer writer) throws IOException {
         data.sync();
         writer.run(() -> checksums.store(table, pages(dataLength)));
-        journal.reset();
+        journal.reset(writer);
         journalled = true;
     }
 

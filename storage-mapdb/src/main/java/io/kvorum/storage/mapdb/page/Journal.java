@@ -1,6 +1,5 @@
 package io.kvorum.storage.mapdb.page;
 
-import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
 import io.kvorum.storage.mapdb.disk.StoreFile;
 import java.io.IOException;
@@ -127,11 +126,6 @@ public final class Journal implements AutoCloseable {
     }
 
     /** Declares everything so far to be in the data file, durably, and begins anew at the front. */
-    void reset() throws IOException {
-        reset(FreeSpace.Write::run);
-    }
-
-    /** The first write to a slot fills a hole in the file, so it needs disk space too. */
     void reset(PageStore.Writer writer) throws IOException {
         epoch++;
         sequence = 0;
@@ -144,6 +138,7 @@ public final class Journal implements AutoCloseable {
                 .putLong(leaked);
         buffer.putLong(JournalRecord.checksum(buffer, 0, SLOT_BYTES - Long.BYTES) & 0xffffffffL);
         buffer.flip();
+        // The first write to a slot fills a hole in the file, so it needs disk space too.
         writer.run(() -> {
             file.extend(RECORDS_START);
             file.write(buffer.rewind(), (epoch & 1) * SLOT_SPACING);

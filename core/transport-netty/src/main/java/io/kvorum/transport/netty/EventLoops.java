@@ -4,7 +4,9 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
@@ -26,6 +28,11 @@ import java.util.concurrent.TimeUnit;
  * calls learn their home executor.
  */
 public final class EventLoops implements AutoCloseable {
+    private static final int EPOLL_ACCEPTS_MAX = 128;
+
+    /** Netty's default. NIO accepts a whole batch before the connection limit is checked. */
+    private static final int NIO_ACCEPTS_MAX = 16;
+
     private final boolean epoll;
     private final EventLoopGroup group;
     private final FastThreadLocal<EventLoop> current = new FastThreadLocal<>();
@@ -69,6 +76,16 @@ public final class EventLoops implements AutoCloseable {
             return epoll ? EpollServerDomainSocketChannel.class : NioServerDomainSocketChannel.class;
         }
         return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    }
+
+    /**
+     * Lets a server socket accept several connections per iteration of its event loop. Netty's epoll transport otherwise accepts only one,
+     * so each new client would wait for a round of requests from all connected clients.
+     */
+    RecvByteBufAllocator acceptBatches() {
+        return new ServerChannelRecvByteBufAllocator()
+                .respectMaybeMoreData(false)
+                .maxMessagesPerRead(epoll ? EPOLL_ACCEPTS_MAX : NIO_ACCEPTS_MAX);
     }
 
     /** An address as the channels of this platform take it. */

@@ -9,6 +9,8 @@ import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.client.Endpoint.Traffic;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.tck.sim.RecordedMetrics;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -124,6 +126,55 @@ class ClientListenerTest {
                 assertThat(receive(third, 7)).isEqualTo("alpha 3");
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void waitingConnectionsAreAcceptedInOneIterationOfTheEventLoop(boolean epoll) throws Exception {
+        int clients = 12;
+        ClientListener listener =
+                listener(new ListenerSettings(1, epoll, 100, 100, Duration.ofMinutes(1)), "http://127.0.0.1:0");
+        CompletableFuture<Double> acceptedAtFirstRead = new CompletableFuture<>();
+        EchoProtocol protocol = new EchoProtocol("alpha");
+        listener.register(
+                        new ClientProtocol() {
+                            @Override
+                            public String name() {
+                                return protocol.name();
+                            }
+
+                            @Override
+                            public String applicationProtocol() {
+                                return protocol.applicationProtocol();
+                            }
+
+                            @Override
+                            public ProtocolMatch match(ByteBuf firstBytes) {
+                                acceptedAtFirstRead.complete(metrics.gauge("kvorum_client_connections"));
+                                return protocol.match(firstBytes);
+                            }
+
+                            @Override
+                            public void install(Channel connection, Runnable begin) {
+                                protocol.install(connection, begin);
+                            }
+                        },
+                        Traffic.GRPC)
+                .open();
+        listener.bind();
+        // The loop is busy with this task while the clients connect.
+        listener.eventLoops()
+                .group()
+                .submit(() -> {
+                    for (int i = 0; i < clients; i++) {
+                        try (Socket client = socket(listener)) {
+                            send(client, "alpha ");
+                        }
+                    }
+                    return null;
+                })
+                .get(60, TimeUnit.SECONDS);
+        assertThat(acceptedAtFirstRead.get(60, TimeUnit.SECONDS)).isEqualTo(clients);
     }
 
     @ParameterizedTest

@@ -30,6 +30,10 @@ public final class BoundedReads {
     /** An answer of this size needs no memory of its own. */
     private static final int SMALL_ANSWER_BYTES = 1024;
 
+    /** How often a read waits for the large responses before it, so that a steady stream of them cannot starve it. */
+    private static final int DEFERRALS_MAX = 16;
+
+    private final UndeliveredResponses undelivered = new UndeliveredResponses();
     private final Clock clock;
     private final ReadLanes lanes;
     private final Duration timeout;
@@ -75,6 +79,7 @@ public final class BoundedReads {
         private final Reply<A> reply;
         private final Function<RowMeter, A> read;
         private long granted;
+        private int deferrals;
 
         /** Whoever ends the waiting decides how it ends. */
         private final AtomicBoolean waiting = new AtomicBoolean();
@@ -104,13 +109,18 @@ public final class BoundedReads {
                 fail(new KvorumException(ErrorCode.CONTEXT_CANCELED));
                 return;
             }
+            if (deferrals < DEFERRALS_MAX && undelivered.isBusy(context.homeExecutor())) {
+                deferrals++;
+                context.homeExecutor().execute(this::start);
+                return;
+            }
             AnswerMeter meter = new AnswerMeter(memory, granted);
             try {
                 A answer = read.apply(meter);
                 if (timer != null) {
                     timer.cancel();
                 }
-                context.homeExecutor().execute(() -> reply.complete(answer));
+                undelivered.deliver(context.homeExecutor(), meter.taken(), () -> reply.complete(answer));
             } catch (AnswerMeter.FullException full) {
                 memory.give(meter.taken());
                 waitFor(meter.estimate());

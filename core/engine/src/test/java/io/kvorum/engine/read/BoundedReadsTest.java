@@ -9,8 +9,11 @@ import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 class BoundedReadsTest {
@@ -103,5 +106,24 @@ class BoundedReadsTest {
         });
         simulation.settle();
         assertThat(heard).containsExactly("gone CANCELED context canceled");
+    }
+
+    @Test
+    void largeResponsesDoNotPileUpBeforeABusyTransportThread() {
+        Queue<Runnable> tasks = new ArrayDeque<>();
+        Executor busy = tasks::add;
+        for (String name : List.of("first", "second", "third")) {
+            FakeCall call = new FakeCall(budget);
+            call.home = busy;
+            reads.run(call, reply(name), meter -> collect(meter, 5));
+            simulation.settle();
+        }
+        assertThat(budget.taken()).as("the rows of one response").isLessThan(6 * MIB);
+        read("on another thread", 1);
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+            simulation.settle();
+        }
+        assertThat(heard).containsExactly("on another thread 1", "first 5", "second 5", "third 5");
     }
 }

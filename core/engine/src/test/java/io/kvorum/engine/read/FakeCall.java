@@ -3,6 +3,7 @@ package io.kvorum.engine.read;
 import io.kvorum.api.CallMemory;
 import io.kvorum.engine.PlainCall;
 import io.kvorum.spi.runtime.MemoryBudget;
+import java.util.concurrent.Executor;
 
 /** A call that takes its memory from a budget and gives nothing back by itself. */
 final class FakeCall extends PlainCall implements CallMemory {
@@ -10,6 +11,7 @@ final class FakeCall extends PlainCall implements CallMemory {
     boolean cancelled;
     long deadline = NO_DEADLINE;
     long taken;
+    Executor home = Runnable::run;
 
     FakeCall(MemoryBudget budget) {
         this.budget = budget;
@@ -54,5 +56,10 @@ final class FakeCall extends PlainCall implements CallMemory {
     @Override
     public boolean cancelled() {
         return cancelled;
+    }
+
+    @Override
+    public Executor homeExecutor() {
+        return home;
     }
 }

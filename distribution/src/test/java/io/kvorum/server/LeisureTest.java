@@ -2,6 +2,8 @@ package io.kvorum.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.RangeRequest;
 import org.junit.jupiter.api.Test;
 
 class LeisureTest {
@@ -25,5 +27,22 @@ class LeisureTest {
         now += 1_000_000_000;
         busy += milliseconds * 1_000_000;
         return leisure.getAsBoolean();
+    }
+
+    @Test
+    void requestsThatReachNoLaneCountAsWork() {
+        int reads = 2_000;
+        try (Kvorum server = Kvorum.embedded().inMemory().port(0).start()) {
+            Leisure member = new Leisure(server.node()::busyNanoseconds, () -> now);
+            RangeRequest read = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("key"))
+                    .setSerializable(true)
+                    .build();
+            for (int i = 0; i < reads; i++) {
+                server.client().kv().range(read);
+            }
+            now += 900_000_000;
+            assertThat(member.getAsBoolean()).isFalse();
+        }
     }
 }

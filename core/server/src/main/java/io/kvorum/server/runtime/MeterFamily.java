@@ -32,6 +32,13 @@ final class MeterFamily {
         this.type = type;
     }
 
+    long total() {
+        return meters.values().stream()
+                .mapToLong(meter ->
+                        meter instanceof AddingCounter counter ? counter.sum().sum() : 0)
+                .sum();
+    }
+
     MeterType type() {
         return type;
     }

@@ -50,6 +50,12 @@ final class NodeMetrics implements Metrics {
         families.values().forEach(family -> family.remove(labelValue));
     }
 
+    /** The sum of a counter over all its labels; 0 if it is not registered. */
+    long total(String name) {
+        MeterFamily family = families.get(name);
+        return family == null ? 0 : family.total();
+    }
+
     private MeterFamily family(String name, String help, MeterType type) {
         MeterFamily family = families.computeIfAbsent(name, absent -> {
             if (!NAME.matcher(name).matches()) {

@@ -35,6 +35,9 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
     /** Far above a full garbage collection or a slow sync, because a failed liveness check restarts the member. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(2);
 
+    /** Keep-alives and small serializable reads reach no lane, so without this a member that is saturated by them would look idle. */
+    private static final long TRANSPORT_NANOSECONDS_PER_REQUEST = 50_000;
+
     private final Path directory;
     private final int cores;
     private final LanePlacement placement;
@@ -154,9 +157,10 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
                 .findFirst();
     }
 
-    /** How long the lanes have run tasks that calls of clients wait for. */
+    /** The time spent on client requests: measured on the lanes, and estimated for the transports' threads. */
     public long busyNanoseconds() {
-        return passedByCalls.stream().mapToLong(ThreadLane::busyNanoseconds).sum();
+        return passedByCalls.stream().mapToLong(ThreadLane::busyNanoseconds).sum()
+                + metrics.total("grpc_server_msg_received_total") * TRANSPORT_NANOSECONDS_PER_REQUEST;
     }
 
     /**

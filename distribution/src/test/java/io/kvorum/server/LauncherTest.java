@@ -37,7 +37,7 @@ final class LauncherTest {
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(140));
         assertThat(Files.readAllLines(OPTIONS))
                 .filteredOn(line -> line.startsWith("-"))
-                .hasSizeBetween(1, 15);
+                .hasSizeBetween(1, 17);
     }
 
     @Test

@@ -4,17 +4,17 @@ import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.logging.SilentThreads;
-import io.kvorum.server.plugin.Part;
+import io.kvorum.server.plugin.PluginLoader;
+import io.kvorum.server.plugin.PluginRegistry;
 import io.kvorum.server.preparation.Training;
 import io.kvorum.server.wiring.Node;
-import io.kvorum.spi.config.ConfigKey;
-import io.kvorum.spi.wal.WalFactory;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -28,8 +28,7 @@ import org.slf4j.event.Level;
  * Calls a second member, with data of its own, as clients will call the first one: so that these find code that the JVM has compiled.
  * Once in the life of a process.
  *
- * <p>It is left out where it could take something from the member that counts, memory or space on the disk, and beside parts that
- * others have made: two of them may not get on in one process.
+ * <p>It is left out where it could take something from the member that counts, memory or space on the disk.
  */
 final class WarmUp {
     /** Below the data directory. What a process leaves there that was killed, the next one removes. */
@@ -42,10 +41,6 @@ final class WarmUp {
 
     /** Clients that waited for the start call within this time, and need all processors. */
     private static final long QUIET_MILLISECONDS = 1_000;
-
-    /** Of the parts that are chosen by name, those without which there is nothing to warm up. */
-    private static final List<ConfigKey<String>> OWN_PARTS =
-            List.of(PartSettings.CONSENSUS, PartSettings.STORAGE, PartSettings.CLIENT_TRANSPORTS);
 
     private final Configuration configuration;
     private final Duration limit;
@@ -118,12 +113,16 @@ final class WarmUp {
 
     private void callAnother(BooleanSupplier wanted) throws IOException {
         removeData();
-        if (!isWorthwhile()) {
+        Optional<Map<String, String>> plugins = WarmUpPlugins.settings(
+                configuration.parts().all(),
+                PluginRegistry.of(PluginLoader.load(Kvorum.class.getClassLoader(), Optional.empty()))
+                        .parts());
+        if (plugins.isEmpty() || !isWorthwhile()) {
             return;
         }
         Kvorum.Builder builder = Kvorum.embedded().dataDirectory(directory).port(0);
         Training.SETTINGS.forEach(builder::setting);
-        configuration.parts().wal().ifPresent(log -> builder.setting(PartSettings.WAL.name(), log.name()));
+        plugins.get().forEach(builder::setting);
         try (Kvorum other = builder.start()) {
             Training.warmUp(URI.create(other.clientEndpoint()), wanted);
         } finally {
@@ -137,22 +136,10 @@ final class WarmUp {
         }
     }
 
-    /** The default log, or its sister that writes the same files. */
-    private static boolean isOwn(Part log) {
-        String usual = PartSettings.WAL.defaultValue().orElseThrow();
-        return log.name().equals(usual)
-                || ((WalFactory) log.factory()).readsDataOf().contains(usual);
-    }
-
     private boolean isWorthwhile() throws IOException {
         Runtime machine = Runtime.getRuntime();
         long heapFree = machine.maxMemory() - machine.totalMemory() + machine.freeMemory();
-        return OWN_PARTS.stream()
-                        .allMatch(part -> configuration
-                                .get(part)
-                                .equals(part.defaultValue().orElseThrow()))
-                && configuration.parts().wal().filter(WarmUp::isOwn).isPresent()
-                && heapFree > HEAP_BYTES_FREE
+        return heapFree > HEAP_BYTES_FREE
                 && Files.getFileStore(directory.getParent()).getUsableSpace() > DISK_BYTES_FREE;
     }
 }

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that calls itself, so that its clients find compiled code, and what they notice of that: nothing. */
 final class WarmUpIT {
@@ -19,10 +21,12 @@ final class WarmUpIT {
     @TempDir
     Path directory;
 
-    @Test
-    void aServerThatNobodyCallsWarmsUpWithDataOfItsOwn() {
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --storage=memory --consensus=single --client-transports=grpc-direct"})
+    void aServerThatNobodyCallsWarmsUpWithDataOfItsOwn(String plugins) {
         Path data = directory.resolve("default.etcd/member/warm-up");
-        try (ServerProcess server = ServerProcess.in(directory, LONG_ENOUGH).start();
+        try (ServerProcess server = ServerProcess.in(directory, (LONG_ENOUGH + plugins).split(" "))
+                        .start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             Await.until(() -> "warm-up begins\n" + server.log(), () -> Files.exists(data));
             Await.until(() -> "warm-up ends\n" + server.log(), () -> Files.notExists(data));

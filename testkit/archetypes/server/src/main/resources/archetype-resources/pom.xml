@@ -40,6 +40,11 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-storage-rocksdb</artifactId>
     </dependency>
+    <!-- The JIT warm-up uses these in place of plug-ins that it cannot start a second time -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-memory</artifactId>
+    </dependency>
     <!-- Add more plug-ins here -->
   </dependencies>
 

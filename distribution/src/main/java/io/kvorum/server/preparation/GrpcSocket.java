@@ -84,6 +84,19 @@ final class GrpcSocket implements AutoCloseable {
         frame(FRAME_RESET, 0, stream, CANCEL);
     }
 
+    /** Sends a request {@code count} times on one stream, each after the response to the previous one, and ends the stream. */
+    void repeat(String method, MessageLite request, int count) throws IOException {
+        int stream = begin(method, request, count == 1);
+        out.flush();
+        int responses = 0;
+        for (Frame frame = read(); frame.stream() != stream || !frame.endsStream(); frame = read()) {
+            if (frame.stream() == stream && frame.type() == FRAME_DATA && ++responses < count) {
+                message(request, responses + 1 == count);
+                out.flush();
+            }
+        }
+    }
+
     /** One call with one request, whose answers are read to their end. */
     void call(String method, MessageLite request) throws IOException {
         calls(method, 1, only -> request);
@@ -145,6 +158,11 @@ final class GrpcSocket implements AutoCloseable {
     private int begin(String method, MessageLite request, boolean last) throws IOException {
         lastStream += 2;
         frame(FRAME_HEADERS, FLAG_END_HEADERS, lastStream, headers(method));
+        message(request, last);
+        return lastStream;
+    }
+
+    private void message(MessageLite request, boolean last) throws IOException {
         byte[] message = request.toByteArray();
         ByteArrayOutputStream framed = new ByteArrayOutputStream(PREFIX_BYTES + message.length);
         DataOutputStream prefix = new DataOutputStream(framed);
@@ -152,7 +170,6 @@ final class GrpcSocket implements AutoCloseable {
         prefix.writeInt(message.length);
         prefix.write(message);
         frame(FRAME_DATA, last ? FLAG_END_STREAM : 0, lastStream, framed.toByteArray());
-        return lastStream;
     }
 
     private void frame(int type, int flags, int stream, byte[] payload) throws IOException {

@@ -221,6 +221,16 @@ public final class Training {
         calls.calls("etcdserverpb.KV/Put", count, Training::put);
         calls.calls("etcdserverpb.KV/Range", count, number -> range(number).build());
         calls.calls("etcdserverpb.KV/Txn", count / 5, Training::transaction);
+        calls.call(
+                "etcdserverpb.Lease/LeaseGrant",
+                LeaseGrantRequest.newBuilder().setTTL(60).setID(LEASE).build());
+        calls.repeat(
+                "etcdserverpb.Lease/LeaseKeepAlive",
+                LeaseKeepAliveRequest.newBuilder().setID(LEASE).build(),
+                count);
+        calls.call(
+                "etcdserverpb.Lease/LeaseRevoke",
+                LeaseRevokeRequest.newBuilder().setID(LEASE).build());
     }
 
     private static PutRequest put(int number) {

@@ -90,6 +90,12 @@ final class Compare implements Callable<Integer> {
                     + " (delay if none given: ${FALLBACK-VALUE}).")
     private int slowSyncMilliseconds;
 
+    @Option(
+            names = "--rate-plot",
+            paramLabel = "FILE.svg",
+            description = "Instead of workloads: plots the put rate of new servers over their first --seconds.")
+    private Path ratePlot;
+
     @Option(names = "--no-empty-call", description = "Do not measure an empty gRPC call beside single servers.")
     private boolean withoutEmptyCall;
 
@@ -184,6 +190,11 @@ final class Compare implements Callable<Integer> {
                 catchUp(running);
                 slowMember(running);
             });
+            return 0;
+        }
+        if (ratePlot != null) {
+            TrialRounds.warmDriver(emptyCall(), warmup);
+            Files.writeString(ratePlot, RatePlot.svg(commands, keys, seconds));
             return 0;
         }
         List<String> names = workloads != null ? workloads : members == 1 ? USUAL : USUAL_FOR_CLUSTERS;

@@ -53,6 +53,14 @@ record Goal(String workload, Figure figure, Sense sense, double bound, boolean c
                         atLeastTimes(1.4, "put300", RATE),
                         atMostTimes(1.5, YoungServer.row("put1"), CPU))
                 : List.of(
+                        atLeastTimes(0.8, FirstMinutes.FIRST_PUTS, RATE),
+                        atMostTimes(4.0, FirstMinutes.FIRST_PUTS, SLOWEST),
+                        atLeastTimes(1.6, FirstMinutes.SECOND_PUTS, RATE),
+                        atLeastTimes(1.0, FirstMinutes.ONE_CLIENT, RATE),
+                        atLeastTimes(1.0, FirstMinutes.KEEP_ALIVES, RATE),
+                        atLeastTimes(1.4, FirstMinutes.CLUSTER_PUTS, RATE),
+                        atMostTimes(2.0, FirstMinutes.CLUSTER_PUTS, FIRST_PUT),
+                        atLeastTimes(0.8, FirstMinutes.CLUSTER_ONE_CLIENT, RATE),
                         atMostTimes(1.2, "put1", P99),
                         atMostTimes(1.0, "put1", CPU),
                         atLeastTimes(1.6, "put1000", RATE),

@@ -39,6 +39,7 @@ interface Trial {
      */
     static List<Trial> all(long keys, double warmup, List<Long> storeKeys, double seconds) {
         return List.of(
+                new FirstMinutes(keys, 1),
                 new GrowingStore(storeKeys, seconds),
                 new ColdStart("cold", keys, 60_000, 4),
                 new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0),

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 /** Clients that keep a lease each alive on a stream of its own, and ask again as soon as they have their answer. */
 public final class KeepAliveDriver {
@@ -28,6 +29,11 @@ public final class KeepAliveDriver {
 
     /** A stream that the server ends counts as a failure, and its client does not come back. */
     public Measurement run(int clients, double seconds) throws InterruptedException {
+        return run(clients, Long.MAX_VALUE, seconds);
+    }
+
+    /** Also ends after about {@code renewals} responses. */
+    public Measurement run(int clients, long renewals, double seconds) throws InterruptedException {
         List<byte[]> requests = new ArrayList<>();
         for (int client = 0; client < clients; client++) {
             requests.add(LeaseKeepAliveRequest.newBuilder()
@@ -38,8 +44,9 @@ public final class KeepAliveDriver {
         Recording recording = new Recording(serverPids);
         CountDownLatch running = new CountDownLatch(clients);
         long deadline = recording.begun() + (long) (seconds * 1e9);
+        LongPredicate continuesAt = now -> now < deadline && recording.successes() < renewals;
         for (int client = 0; client < clients; client++) {
-            new Stream(client, requests.get(client), recording, deadline, running).open();
+            new Stream(client, requests.get(client), recording, continuesAt, running).open();
         }
         running.await();
         return recording.end(System.nanoTime());
@@ -64,15 +71,15 @@ public final class KeepAliveDriver {
     private final class Stream extends ClientCall.Listener<byte[]> {
         private final byte[] request;
         private final Recording recording;
-        private final long deadline;
+        private final LongPredicate continuesAt;
         private final CountDownLatch running;
         private final ClientCall<byte[], byte[]> call;
         private long asked;
 
-        Stream(int client, byte[] request, Recording recording, long deadline, CountDownLatch running) {
+        Stream(int client, byte[] request, Recording recording, LongPredicate continuesAt, CountDownLatch running) {
             this.request = request;
             this.recording = recording;
-            this.deadline = deadline;
+            this.continuesAt = continuesAt;
             this.running = running;
             this.call = connections.of(client).newCall(RawCalls.LEASE_KEEP_ALIVE, CallOptions.DEFAULT);
         }
@@ -92,7 +99,7 @@ public final class KeepAliveDriver {
         public void onMessage(byte[] answer) {
             long now = System.nanoTime();
             recording.success(asked, now);
-            if (now < deadline) {
+            if (continuesAt.test(now)) {
                 call.request(1);
                 ask(now);
             } else {

@@ -49,6 +49,11 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
         return new ServerCommand(name, members, words, Map.of(variable, value), root);
     }
 
+    /** The same with another number of members. */
+    public ServerCommand withMembers(int count) {
+        return new ServerCommand(name, count, words, environment, root);
+    }
+
     /** Starts all members in empty directories and waits until all answer. */
     public MeasuredServer start() {
         MeasuredServer server = create();

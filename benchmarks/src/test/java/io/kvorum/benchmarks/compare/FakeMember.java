@@ -48,6 +48,10 @@ final class FakeMember {
                         .addMethod(RawCalls.TXN, (call, headers) -> answering(call, () -> new byte[0]))
                         .addMethod(RawCalls.RANGE, (call, headers) -> answering(call, () -> new byte[0]))
                         .build())
+                .addService(ServerServiceDefinition.builder("etcdserverpb.Lease")
+                        .addMethod(RawCalls.LEASE_GRANT, (call, headers) -> answering(call, () -> new byte[0]))
+                        .addMethod(RawCalls.LEASE_KEEP_ALIVE, (call, headers) -> echoing(call))
+                        .build())
                 .addService(ServerServiceDefinition.builder("etcdserverpb.Maintenance")
                         .addMethod(RawCalls.STATUS, (call, headers) -> answering(call, () -> status(own, peers)))
                         .addMethod(RawCalls.HASH_KV, (call, headers) -> answering(call, () -> new byte[0]))
@@ -87,6 +91,22 @@ final class FakeMember {
                 byte[] message = answer.get();
                 call.sendHeaders(new Metadata());
                 call.sendMessage(message);
+                call.close(Status.OK, new Metadata());
+            }
+        };
+    }
+
+    private static ServerCall.Listener<byte[]> echoing(ServerCall<byte[], byte[]> call) {
+        call.sendHeaders(new Metadata());
+        call.request(Integer.MAX_VALUE);
+        return new ServerCall.Listener<>() {
+            @Override
+            public void onMessage(byte[] request) {
+                call.sendMessage(request);
+            }
+
+            @Override
+            public void onHalfClose() {
                 call.close(Status.OK, new Metadata());
             }
         };

@@ -107,4 +107,28 @@ final class TrialTest {
             assertThat(comparison.figure(row, "fake", Figure.FAILURES)).hasValue(0);
         }
     }
+
+    @Test
+    void theFirstMinutesHaveAFigureForEachOfTheirGoals() throws Exception {
+        Comparison comparison = run(new FirstMinutes(100, 1_000), 1);
+        assertThat(Goal.of(1, 25))
+                .filteredOn(goal -> comparison.workloads().contains(goal.workload()))
+                .hasSize(8)
+                .allSatisfy(goal -> {
+                    assertThat(comparison
+                                    .figure(goal.workload(), "fake", goal.figure())
+                                    .orElseThrow())
+                            .isPositive();
+                    assertThat(comparison.figure(goal.workload(), "fake", Figure.FAILURES))
+                            .hasValue(0);
+                });
+    }
+
+    @Test
+    void theRatePlotHasALineInEachChart() throws Exception {
+        ServerCommand fake = new ServerCommand("fake", 1, FakeMember.command(), directory);
+        assertThat(RatePlot.svg(List.of(fake), 100, 0.1))
+                .containsSubsequence("fake", "puts per second", "<polyline", "CPU time per put", "<polyline")
+                .doesNotContain("NaN");
+    }
 }

@@ -1,0 +1,5 @@
+/** Charts that the benchmarks share. */
+@NullMarked
+package io.kvorum.benchmarks.plot;
+
+import org.jspecify.annotations.NullMarked;

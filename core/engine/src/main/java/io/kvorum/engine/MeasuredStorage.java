@@ -31,19 +31,19 @@ final class MeasuredStorage extends StorageDecorator {
         Metrics metrics = runtime.metrics();
         snapshots = metrics.histogram(
                 "etcd_disk_backend_snapshot_duration_seconds",
-                "The latency distribution of backend snapshots.",
+                "Time for which a storage snapshot stayed open.",
                 Metrics.doublingBuckets(0.01, 17));
         defragmentations = metrics.histogram(
                 "etcd_disk_backend_defrag_duration_seconds",
-                "The latency distribution of backend defragmentation.",
+                "Time to defragment the storage.",
                 Metrics.doublingBuckets(0.1, 13));
         metrics.gauge(
                 "etcd_disk_defrag_inflight",
-                "Whether or not defrag is active on the member. 1 means active, 0 means not.",
+                "1 while the storage is being defragmented, 0 otherwise.",
                 () -> Math.min(1, defragmenting.get()));
         metrics.gauge(
                 "etcd_mvcc_db_open_read_transactions",
-                "The number of currently open read transactions",
+                "Storage cursors and snapshots that are open.",
                 openReads::get);
     }
 

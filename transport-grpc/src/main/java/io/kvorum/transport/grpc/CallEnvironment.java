@@ -56,11 +56,11 @@ record CallEnvironment(
     Metrics.Counter receivedBytes() {
         return metrics.counter(
                 "etcd_network_client_grpc_received_bytes_total",
-                "The total number of bytes received from grpc clients.");
+                "Bytes in the gRPC requests of clients.");
     }
 
     Metrics.Counter sentBytes() {
         return metrics.counter(
-                "etcd_network_client_grpc_sent_bytes_total", "The total number of bytes sent to grpc clients.");
+                "etcd_network_client_grpc_sent_bytes_total", "Bytes in the gRPC responses to clients.");
     }
 }

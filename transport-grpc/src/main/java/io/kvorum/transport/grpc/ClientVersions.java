@@ -39,7 +39,7 @@ final class ClientVersions {
     private Metrics.Counter counter(String version) {
         return metrics.counter(
                 "etcd_server_client_requests_total",
-                "The total number of client requests per client version.",
+                "gRPC calls, by type and by the API version that the client declares.",
                 "type",
                 kind,
                 "client_api_version",

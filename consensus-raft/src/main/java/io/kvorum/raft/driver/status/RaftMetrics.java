@@ -19,7 +19,7 @@ public final class RaftMetrics {
 
     public RaftMetrics(Metrics metrics, RaftStatus status) {
         this.metrics = metrics;
-        leaderChanges = metrics.counter("etcd_server_leader_changes_seen_total", "The number of leader changes seen.");
+        leaderChanges = metrics.counter("etcd_server_leader_changes_seen_total", "Times that this member has learned of a new leader.");
         droppedMessages = metrics.counter(
                 "kvorum_raft_messages_dropped_total", "Number of peer messages dropped because the queue was full.");
         refusedMessages = metrics.counter(
@@ -30,28 +30,28 @@ public final class RaftMetrics {
                 "Number of votes and acknowledgements dropped because too many were waiting for the log.");
         lateHeartbeats = metrics.counter(
                 "etcd_server_heartbeat_send_failures_total",
-                "The total number of leader heartbeat send failures (likely overloaded from slow disk).");
+                "Heartbeats that this member sent late as the leader.");
         // A gauge, although it only grows: that is its type in etcd.
-        metrics.gauge("etcd_disk_wal_write_bytes_total", "Total number of bytes written in WAL.", logBytes::sum);
+        metrics.gauge("etcd_disk_wal_write_bytes_total", "Bytes appended to the write-ahead log since startup.", logBytes::sum);
         syncSeconds = metrics.histogram(
                 "etcd_disk_wal_fsync_duration_seconds",
-                "The latency distributions of fsync called by WAL.",
+                "Time to sync the write-ahead log to disk.",
                 Metrics.doublingBuckets(0.001, 14));
         writeSeconds = metrics.histogram(
                 "etcd_disk_wal_write_duration_seconds",
-                "The latency distributions of write called by WAL.",
+                "Time to append to the write-ahead log, without the sync.",
                 Metrics.doublingBuckets(0.001, 14));
         metrics.gauge(
                 "etcd_server_has_leader",
-                "Whether or not a leader exists. 1 is existence, 0 is not.",
+                "1 if this member knows the current leader, 0 otherwise.",
                 () -> status.view().leader().isPresent() ? 1 : 0);
         metrics.gauge(
                 "etcd_server_is_leader",
-                "Whether or not this member is a leader. 1 if is, 0 otherwise.",
+                "1 on the leader, 0 on the other members.",
                 () -> status.leads() ? 1 : 0);
         metrics.gauge(
                 "etcd_server_proposals_committed_total",
-                "The total number of consensus proposals committed.",
+                "Index of the last log entry that this member knows to be committed.",
                 status::commitIndex);
         // A gauge, so that the lane that ticks is the only writer.
         metrics.gauge(

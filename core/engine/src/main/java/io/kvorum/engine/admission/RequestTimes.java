@@ -31,7 +31,7 @@ public final class RequestTimes {
     public Histogram of(String type, boolean success) {
         return metrics.histogram(
                 "etcd_server_request_duration_seconds",
-                "Response latency distribution in seconds for each type.",
+                "Time from the arrival of a request to its response.",
                 SECONDS,
                 "type",
                 type,

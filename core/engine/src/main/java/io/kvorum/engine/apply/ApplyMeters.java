@@ -44,22 +44,22 @@ final class ApplyMeters {
         metrics = runtime.metrics();
         saves = metrics.histogram(
                 "etcd_debugging_snap_save_total_duration_seconds",
-                "The total latency distributions of save called by snapshot.",
+                "Time to make the state durable before the log is truncated.",
                 Metrics.doublingBuckets(0.001, 14));
         syncs = metrics.histogram(
                 "etcd_snap_fsync_duration_seconds",
-                "The latency distributions of fsync called by snap.",
+                "The same as etcd_debugging_snap_save_total_duration_seconds.",
                 Metrics.doublingBuckets(0.001, 14));
         slow = metrics.counter(
                 "etcd_server_slow_apply_total",
-                "The total number of slow apply requests (likely overloaded from slow disk).");
+                "Batches of log entries that took longer than --warning-apply-duration to apply.");
         metrics.gauge(
                 "etcd_server_proposals_applied_total",
-                "The total number of consensus proposals applied.",
+                "Index of the last log entry that this member has applied.",
                 publishedIndex::getAsLong);
         metrics.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
-                "1 if the server is applying the incoming snapshot. 0 if none.",
+                "1 while a received snapshot is replacing this member's state, 0 otherwise.",
                 () -> installing ? 1 : 0);
     }
 
@@ -86,7 +86,7 @@ final class ApplyMeters {
         if (both[index] == null) {
             both[index] = metrics.histogram(
                     "etcd_server_apply_duration_seconds",
-                    "The latency distributions of v2 apply called by backend.",
+                    "Time to apply one committed command.",
                     APPLY_SECONDS,
                     "version",
                     "v3",

@@ -21,19 +21,19 @@ final class CompactionMeters {
         Metrics metrics = runtime.metrics();
         totals = metrics.histogram(
                 "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
-                "Bucketed histogram of db compaction total duration.",
+                "Time to remove all revisions that a compaction discards.",
                 Metrics.doublingBuckets(100, 14));
         indexPauses = metrics.histogram(
                 "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
-                "Bucketed histogram of index compaction pause duration.",
+                "Time for which a compaction step in the key index delayed writes.",
                 Metrics.doublingBuckets(0.5, 14));
         pauses = metrics.histogram(
                 "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
-                "Bucketed histogram of db compaction pause duration.",
+                "Time for which a compaction step in the storage delayed writes.",
                 Metrics.doublingBuckets(1, 13));
         metrics.gauge(
                 "etcd_debugging_mvcc_db_compaction_last",
-                "The unix time of the last db compaction. Resets to 0 on start.",
+                "When the latest compaction finished, in seconds since the epoch; 0 if none has since startup.",
                 () -> endedSeconds);
     }
 

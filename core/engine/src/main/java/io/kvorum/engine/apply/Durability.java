@@ -30,7 +30,7 @@ final class Durability {
         this.durations = runtime.metrics()
                 .histogram(
                         "etcd_disk_backend_commit_duration_seconds",
-                        "The latency distributions of commit called by backend.",
+                        "Time to flush the storage to disk.",
                         Metrics.doublingBuckets(0.001, 14));
     }
 

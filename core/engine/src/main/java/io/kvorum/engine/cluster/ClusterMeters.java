@@ -29,19 +29,19 @@ public final class ClusterMeters implements Component {
         this.self = config.member().id().toString();
         metrics.gauge(
                 "etcd_server_id",
-                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
+                "Always 1; the label has this member's hexadecimal ID.",
                 () -> 1,
                 "server_id",
                 config.member().id().toString());
         metrics.gauge(
                 "etcd_server_version",
-                "Which version is running. 1 for 'server_version' label with current version.",
+                "Always 1; the label has the etcd version that this member reports.",
                 () -> 1,
                 "server_version",
                 config.member().serverVersion());
         metrics.gauge(
                 "etcd_server_is_learner",
-                "Whether or not this member is a learner. 1 if is, 0 otherwise.",
+                "1 on a learner, 0 on a voting member.",
                 () -> cluster.view()
                                 .find(config.member().id())
                                 .map(Member::getIsLearner)
@@ -69,7 +69,7 @@ public final class ClusterMeters implements Component {
         version.map(ClusterMeters::majorAndMinor)
                 .ifPresent(name -> metrics.gauge(
                         "etcd_cluster_version",
-                        "Which version is running. 1 for 'cluster_version' label with current cluster version",
+                        "1 for the cluster version in effect, 0 for former ones.",
                         () -> isCurrent(name) ? 1 : 0,
                         "cluster_version",
                         name));
@@ -79,7 +79,7 @@ public final class ClusterMeters implements Component {
     private void showPeer(MemberId peer) {
         metrics.gauge(
                 "etcd_network_known_peers",
-                "The current number of known peers.",
+                "1 while the remote member belongs to the cluster, 0 after its removal.",
                 () -> cluster.view().find(peer).isPresent() ? 1 : 0,
                 "Local",
                 self,
@@ -91,8 +91,7 @@ public final class ClusterMeters implements Component {
         if (knownAlarms.add(alarm)) {
             metrics.gauge(
                     "etcd_debugging_server_alarms",
-                    "Alarms for every member in cluster. 1 for 'server_id' label with current ID. 2 for 'alarm_type'"
-                            + " label with type of this alarm",
+                    "1 while the alarm is active for the member, 0 after it is cleared.",
                     () -> cluster.view().alarms().contains(alarm) ? 1 : 0,
                     "server_id",
                     Long.toHexString(alarm.getMemberID()),

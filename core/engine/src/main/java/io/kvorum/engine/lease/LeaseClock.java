@@ -77,7 +77,7 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
         this.deadlines = new LeaseDeadlines(
                 runtime, lane, this::now, electionTimeout, requestTimeout, proposer, new LeaseCheckpoints(checkpoints));
         this.renewed = runtime.metrics()
-                .counter("etcd_debugging_lease_renewed_total", "The number of renewed leases seen by the leader.");
+                .counter("etcd_debugging_lease_renewed_total", "Lease renewals that this member handled as the leader.");
     }
 
     @Override

@@ -19,12 +19,12 @@ public final class HashMeters {
         rows = runtime.metrics()
                 .histogram(
                         "etcd_mvcc_hash_duration_seconds",
-                        "The latency distribution of storage hash operation.",
+                        "Time to compute the result of a Hash request.",
                         SECONDS);
         revisions = runtime.metrics()
                 .histogram(
                         "etcd_mvcc_hash_rev_duration_seconds",
-                        "The latency distribution of storage hash by revision operation.",
+                        "Time to hash the key history up to a revision.",
                         SECONDS);
     }
 

@@ -14,7 +14,7 @@ final class PromotionMeters {
         this.metrics = metrics;
         this.successes = metrics.counter(
                 "etcd_server_learner_promote_successes",
-                "The total number of successful learner promotions while this member is leader.");
+                "Learners that this member promoted as the leader.");
     }
 
     void succeeded(MembershipChange change) {
@@ -28,7 +28,7 @@ final class PromotionMeters {
         if (change instanceof MembershipChange.Promote && !failure.is(ErrorCode.NOT_LEADER)) {
             metrics.counter(
                             "etcd_server_learner_promote_failures",
-                            "The total number of failed learner promotions (likely learner not ready) while this member is leader.",
+                            "Promotions that this member rejected as the leader, by reason.",
                             "Reason",
                             reason(failure))
                     .increment();

@@ -32,7 +32,7 @@ public final class RangeTimes {
     private static Histogram reading(Metrics metrics, boolean success) {
         return metrics.histogram(
                 "etcd_server_range_duration_seconds",
-                "The latency distributions of txn.Range",
+                "Time to read a key range, without the wait for the quorum.",
                 Metrics.doublingBuckets(0.0001, 20),
                 "success",
                 Boolean.toString(success));

@@ -78,12 +78,11 @@ public final class ReadGate implements Component {
         this.progress = lane.signal(this::releaseApplied);
         this.roundEnds = lane.signal(this::endRound);
         this.failedRounds = runtime.metrics()
-                .counter("etcd_server_read_indexes_failed_total", "The total number of failed read indexes seen.");
+                .counter("etcd_server_read_indexes_failed_total", "Read index requests that failed.");
         this.slowRounds = runtime.metrics()
                 .counter(
                         "etcd_server_slow_read_indexes_total",
-                        "The total number of pending read indexes not in sync with leader's or timed out read"
-                                + " index requests.");
+                        "Linearizable reads that timed out before they could be served.");
     }
 
     /** One read that wants to pass. */

@@ -18,11 +18,11 @@ final class ReceptionMeters {
         Metrics metrics = runtime.metrics();
         this.receptions = metrics.histogram(
                 "etcd_snap_db_save_total_duration_seconds",
-                "The total latency distributions of v3 snapshot save",
+                "Time from the first byte of a received snapshot until it is loaded and verified.",
                 Metrics.doublingBuckets(0.1, 10));
         this.syncs = metrics.histogram(
                 "etcd_snap_db_fsync_duration_seconds",
-                "The latency distributions of fsyncing .snap.db file",
+                "Time from the last byte of a received snapshot until it is durable.",
                 Metrics.doublingBuckets(0.001, 14));
         metrics.gauge(
                 "kvorum_snapshot_receive_bytes",

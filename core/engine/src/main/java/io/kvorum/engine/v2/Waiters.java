@@ -42,9 +42,9 @@ public final class Waiters implements KeyListener, Component {
         this.keys = keys;
         this.requests = metrics.counter(
                 "etcd_debugging_store_watch_requests_total",
-                "Total number of incoming watch requests (new or reestablished).");
+                "Watch requests received through the v2 API.");
         this.news = applyLane.signal(this::work);
-        metrics.gauge("etcd_debugging_store_watchers", "Count of currently active watchers.", () -> count);
+        metrics.gauge("etcd_debugging_store_watchers", "Clients of the v2 API that are waiting for a change.", () -> count);
     }
 
     /** How many wait. Any thread. */

@@ -22,7 +22,7 @@ public final class MemberMetrics {
             int open = gates.isOpen(gate) ? 1 : 0;
             metrics.gauge(
                     "etcd_server_feature_enabled",
-                    "Whether or not a feature is enabled. 1 is enabled, 0 is not.",
+                    "1 if the feature gate is on, 0 otherwise.",
                     () -> open,
                     "name",
                     gate.etcdName(),
@@ -36,7 +36,7 @@ public final class MemberMetrics {
         long quota = EngineSettings.quotaBytes(configuration);
         metrics.gauge(
                 "etcd_server_go_version",
-                "Which Java version server is running with. 1 for 'server_go_version' label with current version.",
+                "Always 1; the label has the Java version, where etcd reports Go's.",
                 () -> 1,
                 "server_go_version",
                 Release.javaVersion());
@@ -46,14 +46,14 @@ public final class MemberMetrics {
                 () -> 1,
                 "server_version",
                 Release.version());
-        metrics.gauge("etcd_server_quota_backend_bytes", "Current backend storage quota size in bytes.", () -> quota);
+        metrics.gauge("etcd_server_quota_backend_bytes", "Storage size at which the NOSPACE alarm is raised.", () -> quota);
         metrics.gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
-                "Total size of the underlying database physically allocated in bytes.",
+                "Bytes that the storage occupies, including its free space.",
                 () -> Math.max(1, storage.stats().onDisk()));
         metrics.gauge(
                 "etcd_mvcc_db_total_size_in_use_in_bytes",
-                "Total size of the underlying database logically in use in bytes.",
+                "Bytes that the storage occupies, without its free space.",
                 () -> Math.max(1, storage.stats().inUse()));
     }
 }

@@ -44,8 +44,8 @@ public final class ProcessMetrics {
                 ProcessMetrics::processorSeconds);
         metrics.gauge("process_open_fds", "Number of open file descriptors.", ProcessMetrics::openFiles);
         metrics.gauge("process_max_fds", "Maximum number of open file descriptors.", ProcessMetrics::openFilesMax);
-        metrics.gauge("os_fd_used", "The number of used file descriptors.", ProcessMetrics::openFiles);
-        metrics.gauge("os_fd_limit", "The file descriptor limit.", ProcessMetrics::openFilesMax);
+        metrics.gauge("os_fd_used", "Files and sockets that the process has open.", ProcessMetrics::openFiles);
+        metrics.gauge("os_fd_limit", "Files and sockets that the process may have open.", ProcessMetrics::openFilesMax);
         double started = startSeconds();
         metrics.gauge(
                 "process_start_time_seconds", "Start time of the process since unix epoch in seconds.", () -> started);

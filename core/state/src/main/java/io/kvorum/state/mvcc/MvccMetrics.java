@@ -15,27 +15,27 @@ final class MvccMetrics {
     private final LongAdder putBytes = new LongAdder();
 
     MvccMetrics(Metrics metrics, MvccStore store, Compaction compaction) {
-        puts = metrics.counter("etcd_mvcc_put_total", "Total number of puts seen by this member.");
-        deletes = metrics.counter("etcd_mvcc_delete_total", "Total number of deletes seen by this member.");
-        ranges = metrics.counter("etcd_mvcc_range_total", "Total number of ranges seen by this member.");
-        transactions = metrics.counter("etcd_mvcc_txn_total", "Total number of txns seen by this member.");
+        puts = metrics.counter("etcd_mvcc_put_total", "Put operations executed.");
+        deletes = metrics.counter("etcd_mvcc_delete_total", "Delete operations executed.");
+        ranges = metrics.counter("etcd_mvcc_range_total", "Range reads executed.");
+        transactions = metrics.counter("etcd_mvcc_txn_total", "Transactions that executed more than one operation.");
         searches = metrics.counter("kvorum_mvcc_searches_total", "Number of key index searches made for reads.");
         compactedRevisions =
-                metrics.counter("etcd_debugging_mvcc_db_compaction_keys_total", "Total number of db keys compacted.");
+                metrics.counter("etcd_debugging_mvcc_db_compaction_keys_total", "Key revisions removed by compactions.");
         // A gauge, although it only grows: that is its type in etcd.
         metrics.gauge(
                 "etcd_debugging_mvcc_total_put_size_in_bytes",
-                "The total size of put kv pairs seen by this member.",
+                "Bytes of keys and values written since startup.",
                 putBytes::sum);
         metrics.gauge(
                 "etcd_debugging_mvcc_keys_total",
-                "Total number of keys.",
+                "Keys that exist at the current revision.",
                 () -> store.index().live());
         metrics.gauge(
-                "etcd_debugging_mvcc_current_revision", "The current revision of store.", store::publishedRevision);
+                "etcd_debugging_mvcc_current_revision", "Latest revision that clients can read on this member.", store::publishedRevision);
         metrics.gauge(
                 "etcd_debugging_mvcc_compact_revision",
-                "The revision of the last compaction in store.",
+                "Revision below which the history has been discarded.",
                 store::compactRevision);
         metrics.gauge(
                 "kvorum_mvcc_compaction_buffer_bytes",

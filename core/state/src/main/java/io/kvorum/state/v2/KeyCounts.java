@@ -26,14 +26,14 @@ final class KeyCounts {
             case GET ->
                 metrics.counter(
                         "etcd_debugging_store_reads_total",
-                        "Total number of reads action by (get/getRecursive), local to this member.",
+                        "Reads of v2 keys that this member has served.",
                         "action",
                         "get");
-            case EXPIRE -> metrics.counter("etcd_debugging_store_expires_total", "Total number of expired keys.");
+            case EXPIRE -> metrics.counter("etcd_debugging_store_expires_total", "Keys of the v2 API whose TTL ran out.");
             default ->
                 metrics.counter(
                         "etcd_debugging_store_writes_total",
-                        "Total number of writes (e.g. set/compareAndDelete) seen by this member.",
+                        "Writes to v2 keys, by action.",
                         "action",
                         ActionNames.of(action));
         };

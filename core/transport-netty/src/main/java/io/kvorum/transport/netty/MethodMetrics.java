@@ -37,25 +37,24 @@ public final class MethodMetrics {
             "grpc_type",
             type(method)
         };
-        started = metrics.counter("grpc_server_started_total", "Total number of RPCs started on the server.", labels);
+        started = metrics.counter("grpc_server_started_total", "Calls that have started.", labels);
         received = metrics.counter(
                 "grpc_server_msg_received_total",
-                "Total number of RPC stream messages received on the server.",
+                "Request messages received.",
                 labels);
         sent = metrics.counter(
-                "grpc_server_msg_sent_total", "Total number of gRPC stream messages sent by the server.", labels);
+                "grpc_server_msg_sent_total", "Response messages sent.", labels);
         seconds = !timed
                 ? null
                 : metrics.histogram(
                         "grpc_server_handling_seconds",
-                        "Histogram of response latency (seconds) of gRPC that had been application-level handled by the"
-                                + " server.",
+                        "Time from the start of a call to its completion.",
                         SECONDS,
                         labels);
         for (StatusCode code : StatusCode.values()) {
             handled[code.number()] = metrics.counter(
                     "grpc_server_handled_total",
-                    "Total number of RPCs completed on the server, regardless of success or failure.",
+                    "Calls that have completed, by status code.",
                     withCode(labels, code));
         }
     }
@@ -78,7 +77,7 @@ public final class MethodMetrics {
     public void receiveFailed() {
         metrics.counter(
                         "etcd_network_server_stream_failures_total",
-                        "The total number of stream failures from the local server.",
+                        "Client streams that ended because a request could not be received.",
                         "Type",
                         "receive",
                         "API",

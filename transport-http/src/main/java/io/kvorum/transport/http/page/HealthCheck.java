@@ -20,7 +20,7 @@ final class HealthCheck {
         this.errors = counter(metrics, type, name, "error");
         metrics.gauge(
                 "etcd_server_healthcheck",
-                "The result of each kind of healthcheck.",
+                "1 if the check passed when it last ran, 0 otherwise.",
                 () -> last,
                 "type",
                 type,
@@ -31,7 +31,7 @@ final class HealthCheck {
     private static Metrics.Counter counter(Metrics metrics, String type, String name, String status) {
         return metrics.counter(
                 "etcd_server_healthchecks_total",
-                "The total number of each kind of healthcheck.",
+                "Runs of a liveness or readiness check, by result.",
                 "type",
                 type,
                 "name",

@@ -22,8 +22,8 @@ public final class HealthPage implements HttpHandler {
     public HealthPage(NodeHealth health, OneKeyRead read, Metrics metrics) {
         this.health = health;
         this.read = read;
-        this.successes = metrics.counter("etcd_server_health_success", "The total number of successful health checks");
-        this.failures = metrics.counter("etcd_server_health_failures", "The total number of failed health checks");
+        this.successes = metrics.counter("etcd_server_health_success", "Healthy responses from /health.");
+        this.failures = metrics.counter("etcd_server_health_failures", "Unhealthy responses from /health.");
     }
 
     @Override

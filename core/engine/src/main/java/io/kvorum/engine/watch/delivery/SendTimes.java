@@ -21,19 +21,19 @@ public final class SendTimes {
         events = histogram(
                 runtime,
                 "watch_stream_duration_seconds",
-                "The total duration in seconds of running through the send loop watch stream response all events.");
+                "Time to pass a watch response with events to the transport.");
         eachEvent = histogram(
                 runtime,
                 "watch_stream_duration_per_event_seconds",
-                "The average duration in seconds of running through the send loop watch stream response, per event.");
+                "Time to pass a watch response to the transport, divided by its number of events.");
         control = histogram(
                 runtime,
                 "control_stream_duration_seconds",
-                "The total duration in seconds of running through the send loop control stream response.");
+                "Time to pass a watch response without events to the transport.");
         progress = histogram(
                 runtime,
                 "progress_duration_seconds",
-                "The total duration in seconds of running through the progress loop control stream response.");
+                "Time to check a stream's watchers for due progress notifications.");
     }
 
     private static Histogram histogram(NodeRuntime runtime, String name, String help) {

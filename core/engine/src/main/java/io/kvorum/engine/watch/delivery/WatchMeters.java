@@ -12,16 +12,16 @@ public final class WatchMeters {
     private volatile int lagging;
 
     public WatchMeters(Metrics metrics, IntSupplier streams, IntSupplier watchers, LongSupplier publishedChanges) {
-        metrics.gauge("etcd_debugging_mvcc_watch_stream_total", "Total number of watch streams.", streams::getAsInt);
-        metrics.gauge("etcd_debugging_mvcc_watcher_total", "Total number of watchers.", watchers::getAsInt);
+        metrics.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams that are open.", streams::getAsInt);
+        metrics.gauge("etcd_debugging_mvcc_watcher_total", "Active watchers on all streams.", watchers::getAsInt);
         metrics.gauge(
-                "etcd_debugging_mvcc_slow_watcher_total", "Total number of unsynced slow watchers.", () -> lagging);
+                "etcd_debugging_mvcc_slow_watcher_total", "Watchers that are catching up from the history.", () -> lagging);
         metrics.gauge(
                 "etcd_debugging_mvcc_pending_events_total",
-                "Total number of pending events to be sent.",
+                "Watch events that have not reached the transport yet.",
                 () -> publishedChanges.getAsLong() + underWay.sum());
         this.events =
-                metrics.counter("etcd_debugging_mvcc_events_total", "Total number of events sent by this member.");
+                metrics.counter("etcd_debugging_mvcc_events_total", "Events dispatched to watchers.");
     }
 
     /** Watch lane. */

@@ -33,13 +33,13 @@ final class InboundSender {
         this.receivedBytes = runtime.metrics()
                 .counter(
                         "etcd_network_peer_received_bytes_total",
-                        "The total number of bytes received from peers.",
+                        "Bytes in the messages from a peer.",
                         "From",
                         from.toString());
         this.failures = runtime.metrics()
                 .counter(
                         "etcd_network_peer_received_failures_total",
-                        "The total number of receive failures from peers.",
+                        "Messages from a peer that were malformed or could not be delivered.",
                         "From",
                         from.toString());
     }

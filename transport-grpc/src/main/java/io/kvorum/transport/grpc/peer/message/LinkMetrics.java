@@ -25,12 +25,12 @@ final class LinkMetrics {
         this.self = self;
         this.to = member.toString();
         bytes = metrics.counter(
-                "etcd_network_peer_sent_bytes_total", "The total number of bytes sent to peers.", "To", to);
+                "etcd_network_peer_sent_bytes_total", "Bytes in the messages to a peer.", "To", to);
         failures = metrics.counter(
-                "etcd_network_peer_sent_failures_total", "The total number of send failures from peers.", "To", to);
+                "etcd_network_peer_sent_failures_total", "Failed attempts to send to a peer.", "To", to);
         disconnected = metrics.counter(
                 "etcd_network_disconnected_peers_total",
-                "The total number of disconnected peers.",
+                "Times that the connection to a peer was lost.",
                 "Local",
                 self,
                 "Remote",
@@ -39,7 +39,7 @@ final class LinkMetrics {
         droppedBulk = dropped("bulk");
         roundTrip = metrics.histogram(
                 "etcd_network_peer_round_trip_time_seconds",
-                "Round-Trip-Time histogram between peers",
+                "Time for a probe to reach a peer and return.",
                 ROUND_TRIPS,
                 "To",
                 to);
@@ -58,7 +58,7 @@ final class LinkMetrics {
     void gauges(DoubleSupplier active, DoubleSupplier queued) {
         metrics.gauge(
                 "etcd_network_active_peers",
-                "The current number of active peer connections.",
+                "1 while the peer is connected, 0 otherwise.",
                 active,
                 "Local",
                 self,

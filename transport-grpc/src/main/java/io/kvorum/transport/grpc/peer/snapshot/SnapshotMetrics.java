@@ -45,23 +45,23 @@ final class SnapshotMetrics {
         private OfMember(String member) {
             metrics.gauge(
                     "etcd_network_snapshot_" + verb + "_inflights_total",
-                    "Total number of inflight snapshot " + verb + "s",
+                    "Snapshot transfers in progress.",
                     underWay::get,
                     label,
                     member);
             successes = metrics.counter(
                     "etcd_network_snapshot_" + verb + "_success",
-                    "Total number of successful snapshot " + verb + "s",
+                    "Snapshot transfers that completed.",
                     label,
                     member);
             failures = metrics.counter(
                     "etcd_network_snapshot_" + verb + "_failures",
-                    "Total number of snapshot " + verb + " failures",
+                    "Snapshot transfers that failed.",
                     label,
                     member);
             seconds = metrics.histogram(
                     "etcd_network_snapshot_" + verb + "_total_duration_seconds",
-                    "Total latency distributions of v3 snapshot " + verb + "s",
+                    "Duration of a completed snapshot transfer.",
                     SECONDS,
                     label,
                     member);

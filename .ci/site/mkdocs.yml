@@ -19,7 +19,7 @@ extra:
   generator: false
 
 plugins: [search]
-hooks: [links.py]
+hooks: [links.py, redirects.py]
 
 markdown_extensions:
   - admonition
@@ -38,7 +38,7 @@ validation:
 nav:
   - Start: [index.md, tour.md, console.md, packages.md, commands.md]
   - Java: [client.md, recipes.md, testing.md, spring-boot.md, embedding.md]
-  - Go, Python: [languages.md, http.md]
+  - HTTP, Go, Python: http.md
   - Operations:
       - operations.md
       - cluster.md

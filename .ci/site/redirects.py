@@ -1,0 +1,42 @@
+"""Keeps links to merged pages and moved sections working."""
+
+import logging
+from pathlib import Path
+
+# Former address: current address. Both are in the site's top folder.
+MOVED = {
+    "languages.html": "http.html#other-languages",
+    "recovery.html#founding-a-cluster": "cluster.html#founding-a-cluster",
+}
+
+# A section keeps its anchor when its page is merged, so the visitor's anchor takes precedence.
+MERGED_PAGE = """<!doctype html>
+<meta charset="utf-8">
+<title>Page moved</title>
+<link rel="canonical" href="{page}">
+<script>location.replace(location.hash ? "{page}" + location.hash : "{target}")</script>
+<noscript><meta http-equiv="refresh" content="0; url={target}"></noscript>
+<a href="{target}">This page has moved.</a>
+"""
+
+log = logging.getLogger("mkdocs.hooks.redirects")
+
+
+def on_post_build(config):
+    site = Path(config.site_dir)
+    for source, target in MOVED.items():
+        if exists(site, source) or not exists(site, target):
+            log.warning("cannot redirect %s to %s: the first still exists, or the second does not", source, target)
+            continue
+        page, _, anchor = source.partition("#")
+        if anchor:
+            script = f'<script>if (location.hash === "#{anchor}") location.replace("{target}")</script>'
+            html = (site / page).read_text("utf-8").replace("</head>", script + "</head>", 1)
+        else:
+            html = MERGED_PAGE.format(page=target.partition("#")[0], target=target)
+        (site / page).write_text(html, "utf-8")
+
+
+def exists(site, address):
+    page, _, anchor = address.partition("#")
+    return (site / page).is_file() and (not anchor or f'id="{anchor}"' in (site / page).read_text("utf-8"))

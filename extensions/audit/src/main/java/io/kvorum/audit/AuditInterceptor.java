@@ -9,6 +9,7 @@ import io.kvorum.api.v2.KeyAnswer;
 import io.kvorum.api.v2.KeyError;
 import io.kvorum.api.v2pb.AuthChangeRequest;
 import io.kvorum.api.v2pb.KeyWriteRequest;
+import io.kvorum.formats.JsonLine;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.interceptor.Outcome;

@@ -1,18 +1,18 @@
-package io.kvorum.server.logging;
+package io.kvorum.formats;
 
 import java.util.Locale;
 
-/** Writes one JSON object in one line. For one thread. */
+/** Writes one JSON object in one line. Not thread-safe. */
 public final class JsonLine {
     private final StringBuilder line = new StringBuilder(256).append('{');
 
-    /** Adds a text. */
+    /** Adds a string. */
     public JsonLine text(String name, String value) {
         quote(key(name), value);
         return this;
     }
 
-    /** Adds a number or a truth value as such, and anything else as its text. */
+    /** Adds a number or a boolean unquoted, and anything else as a string. */
     public JsonLine value(String name, Object value) {
         if (value instanceof Number || value instanceof Boolean) {
             key(name).append(value);
@@ -21,7 +21,39 @@ public final class JsonLine {
         return text(name, String.valueOf(value));
     }
 
-    /** The whole line with its end. */
+    /** Begins a nested object; {@link #close} ends it. */
+    public JsonLine open(String name) {
+        key(name).append('{');
+        return this;
+    }
+
+    /** Begins a list of objects; each of them is between {@link #openItem} and {@link #close}. */
+    public JsonLine openList(String name) {
+        key(name).append('[');
+        return this;
+    }
+
+    public JsonLine openItem() {
+        separate().append('{');
+        return this;
+    }
+
+    public JsonLine close() {
+        line.append('}');
+        return this;
+    }
+
+    public JsonLine closeList() {
+        line.append(']');
+        return this;
+    }
+
+    /** Characters so far. */
+    public int length() {
+        return line.length();
+    }
+
+    /** The whole line with its line break. */
     public String end() {
         return line.append("}\n").toString();
     }
@@ -32,7 +64,7 @@ public final class JsonLine {
 
     private StringBuilder separate() {
         char last = line.charAt(line.length() - 1);
-        return last == '{' ? line : line.append(',');
+        return last == '{' || last == '[' ? line : line.append(',');
     }
 
     private static StringBuilder quote(StringBuilder line, String text) {

@@ -162,7 +162,7 @@ public final class Http2Connection implements AutoCloseable {
         try {
             out.begin();
             try {
-                count = streams.claim(stream, data.length - from);
+                count = streams.claim(stream, data.length - from, last);
                 if (count > 0) {
                     int flags = last && from + count == data.length ? Frames.END_STREAM : 0;
                     out.frame(Frames.DATA, flags, stream.id, data, from, count);

@@ -33,7 +33,10 @@ public final class Http2Stream implements AutoCloseable {
     final Condition writable;
 
     /** Whether the response was not gRPC; the server may still be sending it. */
-    boolean rejected;
+    private boolean rejected;
+
+    /** Whether the client has sent END_STREAM, or the server has reset the stream. */
+    boolean requestsEnded;
     /** Whether the server may have received a complete request. */
     boolean asked;
 
@@ -63,6 +66,11 @@ public final class Http2Stream implements AutoCloseable {
     /** The caller must hold the table's lock. */
     boolean over() {
         return ended || failure != null;
+    }
+
+    /** Whether the server still counts the stream as open, in either direction. The caller must hold the table's lock. */
+    boolean needsReset() {
+        return !over() || rejected || (ended && !requestsEnded);
     }
 
     /** Buffers the content of a DATA frame; false if it exceeds the window. The caller must hold the table's lock. */

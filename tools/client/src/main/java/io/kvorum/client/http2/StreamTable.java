@@ -120,7 +120,7 @@ final class StreamTable {
     }
 
     /** Takes window for at most one frame; 0 if there is none or the stream has ended. */
-    int claim(Http2Stream stream, int wanted) {
+    int claim(Http2Stream stream, int wanted, boolean last) {
         lock.lock();
         try {
             long allowed = stream.over() ? 0 : Math.max(0, Math.min(connectionWindow, window(stream)));
@@ -128,6 +128,7 @@ final class StreamTable {
             connectionWindow -= count;
             stream.windowChange -= count;
             stream.asked |= count == wanted;
+            stream.requestsEnded |= last && count == wanted;
             wakeNextSender();
             return count;
         } finally {
@@ -210,6 +211,7 @@ final class StreamTable {
         try {
             Http2Stream stream = streams.get(id);
             if (stream != null) {
+                stream.requestsEnded = true;
                 boolean refused = reason == Frames.REFUSED_STREAM;
                 stream.fail(
                         StatusCode.UNAVAILABLE,
@@ -252,7 +254,7 @@ final class StreamTable {
     boolean remove(Http2Stream stream) {
         lock.lock();
         try {
-            boolean unknown = streams.remove(stream.id) != null && (!stream.over() || stream.rejected);
+            boolean unknown = streams.remove(stream.id) != null && stream.needsReset();
             stream.fail(StatusCode.CANCELED, ErrorCode.CONTEXT_CANCELED.text(), false, null);
             placeFreed.signal();
             return unknown;

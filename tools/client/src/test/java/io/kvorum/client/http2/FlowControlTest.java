@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The client's flow control when a server changes its windows and limits. The test plays the server frame by frame. */
 @Timeout(60)
@@ -130,6 +133,34 @@ class FlowControlTest {
         assertThat(readData(8 * 5)).isEqualTo(8 * 5);
     }
 
+    /** A half-closed stream counts towards the server's limit (RFC 9113, 5.1.2). */
+    @ParameterizedTest
+    @CsvSource({"false, false, 1", "true, false, 0", "false, true, 0"})
+    void aStreamThatOnlyTheServerHasEndedIsReset(boolean clientEnds, boolean serverResets, int expected)
+            throws IOException {
+        setting(Frames.INITIAL_WINDOW_SIZE, 100);
+        try (Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER)) {
+            stream.send(new byte[0], clientEnds, Deadline.NEVER);
+            String trailers = "\210\0\14content-type\20application/grpc\0\13grpc-status\1" + "0";
+            send(
+                    Frames.HEADERS,
+                    Frames.END_HEADERS | Frames.END_STREAM,
+                    stream.id,
+                    trailers.getBytes(StandardCharsets.ISO_8859_1));
+            if (serverResets) {
+                send(Frames.RESET, stream.id, Frames.bytes(0));
+            }
+            ping();
+            assertThat(stream.next(Deadline.NEVER, 100)).isNull();
+        }
+        send(Frames.PING, 0, new byte[8]);
+        int resets = 0;
+        for (Frame frame = read(); frame.type() != Frames.PING; frame = read()) {
+            resets += frame.type() == Frames.RESET ? 1 : 0;
+        }
+        assertThat(resets).isEqualTo(expected);
+    }
+
     private Thread startSender(int bytes) {
         Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER);
         return start(() -> stream.send(new byte[bytes], true, Deadline.NEVER));
@@ -156,9 +187,13 @@ class FlowControlTest {
     }
 
     private void send(int type, int stream, byte[] payload) throws IOException {
+        send(type, 0, stream, payload);
+    }
+
+    private void send(int type, int flags, int stream, byte[] payload) throws IOException {
         ByteBuffer frame = ByteBuffer.allocate(9 + payload.length)
                 .putInt(payload.length << 8 | type)
-                .put((byte) 0)
+                .put((byte) flags)
                 .putInt(stream)
                 .put(payload);
         server.getOutputStream().write(frame.array());

@@ -1,18 +1,17 @@
 package io.kvorum.tokenlogin;
 
 import io.kvorum.formats.FileText;
+import io.kvorum.formats.PemText;
 import io.kvorum.spi.ComponentException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -20,6 +19,8 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -71,11 +72,9 @@ final class JwksUrl implements JwksSource {
 
     private static SSLContext trusting(String caFile) {
         try {
-            InputStream in = new ByteArrayInputStream(
-                    FileText.read(Path.of(caFile), BYTES_MAX).getBytes(StandardCharsets.UTF_8));
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+            for (Certificate ca : certificates(Path.of(caFile))) {
                 store.setCertificateEntry("ca" + store.size(), ca);
             }
             if (store.size() == 0) {
@@ -86,12 +85,24 @@ final class JwksUrl implements JwksSource {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
             return context;
-        } catch (IOException | GeneralSecurityException failure) {
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException failure) {
             throw new ComponentException(
                     "cannot read --token-login-ca-file " + caFile + " (" + failure
                             + "); it must be a CA bundle in PEM format",
                     failure);
         }
+    }
+
+    private static List<Certificate> certificates(Path file) throws IOException, CertificateException {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        List<Certificate> certificates = new ArrayList<>();
+        for (PemText.Block block :
+                PemText.of(FileText.readBytes(file, BYTES_MAX)).blocks()) {
+            if (block.isCertificate() || block.label().equals("PKCS7")) {
+                certificates.addAll(factory.generateCertificates(new ByteArrayInputStream(block.content())));
+            }
+        }
+        return certificates;
     }
 
     @Override

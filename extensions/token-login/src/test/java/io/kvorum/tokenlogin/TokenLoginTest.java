@@ -406,6 +406,24 @@ final class TokenLoginTest {
     }
 
     @Test
+    void theCaBundleMayBeConcatenatedFromFilesOfAnyOrigin() throws Exception {
+        TestAuthority ca = new TestAuthority("ca");
+        Path bundle = directory.resolve("bundle.pem");
+        String first = Files.readString(new TestAuthority("other").own().writeCertificate(bundle));
+        String second = Files.readString(ca.own().writeCertificate(bundle));
+
+        try (LocalIssuer secure = LocalIssuer.withTls(ca.issue("issuer", "127.0.0.1"))) {
+            for (String saved : List.of(second.indent(2), "\uFEFF" + second)) {
+                Files.writeString(bundle, first + saved);
+                assertThat(verify(
+                                start(secure.settings().set(TokenLoginFactory.CA_FILE, bundle.toString())),
+                                secure.token()))
+                        .isPresent();
+            }
+        }
+    }
+
+    @Test
     void invalidSettingsAreNamed() throws IOException {
         String secretOnly = Files.writeString(
                         directory.resolve("oct.json"),

@@ -80,6 +80,23 @@ final class ClusterHealthIT {
     }
 
     @Test
+    void topCountsTheKeysIfAnyMemberHasMetrics() {
+        try (TestCluster cluster = TestCluster.of(2).start()) {
+            for (TestMember member : cluster.members()) {
+                new Store(member.endpoint()).put("key", "value");
+                CtlResult result = CtlResult.run(
+                        member.endpoint(),
+                        "top",
+                        "--once",
+                        "--interval=200ms",
+                        "--write-out=json",
+                        "--metrics-url=" + member.endpoint());
+                assertThat(result.out()).contains("\"keys\":1,");
+            }
+        }
+    }
+
+    @Test
     void topShowsEtcdWithoutAState(@TempDir Path directory) {
         try (RealEtcd etcd = RealEtcd.start(Programs.require("etcd"), directory)) {
             assertThat(top(etcd.endpoint())).startsWith("1 member, default leads");

@@ -204,7 +204,9 @@ final class ClusterObserver implements AutoCloseable {
             revision = Math.max(revision, status.getHeader().getRevision());
             term = Math.max(term, status.getRaftTerm());
             double count = sample.page().sum("etcd_debugging_mvcc_keys_total");
-            keys = Double.isNaN(keys) ? count : Math.max(keys, count);
+            if (Double.isNaN(keys) || count > keys) {
+                keys = count;
+            }
             warnings.errors(name, status.getErrorsList());
             if (!answer.metricsProblem.isEmpty()) {
                 warnings.add(name + ": " + answer.metricsProblem);

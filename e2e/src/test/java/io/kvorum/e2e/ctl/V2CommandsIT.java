@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.e2e.Programs;
 import io.kvorum.e2e.RealEtcd;
 import io.kvorum.server.process.EmbeddedServers;
+import io.kvorum.testing.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,6 +47,29 @@ final class V2CommandsIT {
                 RealEtcd other =
                         RealEtcd.start(program, Files.createDirectory(directory.resolve("2")), "--enable-v2=true")) {
             compare(one.endpoint(), other.endpoint());
+        }
+    }
+
+    @Test
+    void clusterHealthForeverRunsUntilItIsInterrupted() throws Exception {
+        try (EmbeddedServers servers = new EmbeddedServers()) {
+            ByteArrayOutputStream printed = new ByteArrayOutputStream();
+            RunningCommand command = new RunningCommand(
+                    arguments(servers.inMemory("enable-v2", "true").clientEndpoint(), "cluster-health --forever"),
+                    Map.of("ETCDCTL_API", "2"),
+                    directory,
+                    InputStream.nullInputStream(),
+                    printed,
+                    printed,
+                    List.of());
+            Await.until(
+                    () -> "the first check",
+                    () -> !command.isAlive()
+                            || printed.toString(StandardCharsets.UTF_8)
+                                    .contains("\nnext check after 10 second...\n\n"));
+            assertThat(command.isAlive()).isTrue();
+            command.interrupt();
+            assertThat(command.status(60)).isZero();
         }
     }
 

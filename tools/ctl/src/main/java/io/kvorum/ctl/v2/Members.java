@@ -5,14 +5,18 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Output;
+import io.kvorum.ctl.cli.Surroundings;
 import io.kvorum.ctl.output.JsonText;
+import io.kvorum.ctl.session.Pause;
 import io.kvorum.ctl.text.Quoted;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Commands on members. */
 final class Members {
     private static final int UNHEALTHY = 5;
+    private static final int CHECK_SECONDS = 10;
     private static final String NAME_AND_URL = "Provide a name and a single member peerURL";
 
     private final Http http;
@@ -134,8 +138,8 @@ final class Members {
         throw plain("Couldn't find a member in the cluster with an ID of " + id + ".");
     }
 
-    /** Asks each member for its health. */
-    void health() {
+    /** Asks each member for its health, once or until Ctrl-C. The members are listed only once, so that the checks outlast an outage. */
+    void health(boolean forever, Surroundings process) {
         JsonArray members;
         try {
             members = all();
@@ -143,6 +147,20 @@ final class Members {
             out.line("cluster may be unhealthy: failed to list members");
             throw unreached;
         }
+        if (forever) {
+            process.onInterrupt(() -> 0);
+            while (!Thread.currentThread().isInterrupted()) {
+                printHealth(members);
+                out.line("\nnext check after " + CHECK_SECONDS + " second...\n").flush();
+                Pause.of(TimeUnit.SECONDS.toNanos(CHECK_SECONDS));
+            }
+        } else if (!printHealth(members)) {
+            throw new Failure(UNHEALTHY, "");
+        }
+    }
+
+    /** Returns whether a majority of the members is healthy. */
+    private boolean printHealth(JsonArray members) {
         int healthy = 0;
         for (JsonElement each : members) {
             JsonObject member = each.getAsJsonObject();
@@ -173,8 +191,6 @@ final class Members {
                 healthy == members.size()
                         ? "cluster is healthy"
                         : isQuorum ? "cluster is degraded" : "cluster is unavailable");
-        if (!isQuorum) {
-            throw new Failure(UNHEALTHY, "");
-        }
+        return isQuorum;
     }
 }

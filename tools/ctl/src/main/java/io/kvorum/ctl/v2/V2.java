@@ -4,7 +4,6 @@ import io.kvorum.client.TlsOptions;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.v2.Options.Kind;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -140,7 +139,7 @@ public final class V2 {
                 return;
             }
             case "cluster-health" -> {
-                new Members(http, invocation.out()).health();
+                new Members(http, invocation.out()).health(options.isOn("forever"), invocation.process());
                 return;
             }
             case "user" -> {
@@ -245,13 +244,12 @@ public final class V2 {
         if (certificate.isEmpty() && caFile.isEmpty()) {
             return null;
         }
-        Path directory = invocation.directory();
         TlsOptions options = TlsOptions.usual();
         if (!certificate.isEmpty()) {
-            options = options.withCertificate(directory.resolve(certificate), directory.resolve(key));
+            options = options.withCertificate(invocation.file(certificate), invocation.file(key));
         }
         if (!caFile.isEmpty()) {
-            options = options.withAuthorities(directory.resolve(caFile));
+            options = options.withAuthorities(invocation.file(caFile));
         }
         try {
             return options.context().getSocketFactory();

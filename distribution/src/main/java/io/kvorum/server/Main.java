@@ -81,6 +81,7 @@ public final class Main {
     private static int run(String[] arguments, Map<String, String> environment) {
         try {
             ProcessLogging.apply("info", requestsJson(arguments, environment), "default");
+            warnOfInvalidUtf8(arguments, environment);
             if (arguments.length > 0 && arguments[0].equals(RestoreCommand.NAME)) {
                 List<String> rest = List.of(arguments).subList(1, arguments.length);
                 return restore(rest, environment);
@@ -118,6 +119,22 @@ public final class Main {
             logger().debug("details", failure);
             return 1;
         }
+    }
+
+    /** Not an error, because a data directory may already exist under the altered name. The values may be secrets, and are not logged. */
+    private static void warnOfInvalidUtf8(String[] arguments, Map<String, String> environment) {
+        String message =
+                "{} is not valid UTF-8, so its invalid bytes were replaced; if it names a file, rename the file";
+        for (int i = 0; i < arguments.length; i++) {
+            if (arguments[i].contains("\uFFFD")) {
+                logger().warn(message, "argument " + (i + 1));
+            }
+        }
+        environment.forEach((name, value) -> {
+            if ((name.startsWith("ETCD_") || name.startsWith("KVORUM_")) && value.contains("\uFFFD")) {
+                logger().warn(message, name);
+            }
+        });
     }
 
     private static int restore(List<String> arguments, Map<String, String> environment) {

@@ -16,6 +16,10 @@ import java.util.Map;
 /** The outcome of a {@code kvorumctl} command that ran in this process. */
 public record CtlResult(int status, String out, String error) {
     public static CtlResult run(String endpoints, String... arguments) {
+        return run(Map.of(), InputStream.nullInputStream(), endpoints, arguments);
+    }
+
+    static CtlResult run(Map<String, String> environment, InputStream in, String endpoints, String... arguments) {
         List<String> words = new ArrayList<>(List.of("--endpoints=" + endpoints));
         words.addAll(List.of(arguments));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -24,9 +28,9 @@ public record CtlResult(int status, String out, String error) {
         int status = Program.run(new Invocation(
                 "kvorumctl",
                 words,
-                Map.of(),
+                environment,
                 Path.of(""),
-                InputStream.nullInputStream(),
+                in,
                 standard,
                 Output.error(error, standard),
                 new NoProcess()));

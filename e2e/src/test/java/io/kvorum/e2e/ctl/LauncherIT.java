@@ -61,13 +61,20 @@ final class LauncherIT {
 
     @Test
     void aClosedStandardInputIsNeitherAValueNorAPassword() throws Exception {
-        for (String arguments : List.of("put k", "put k --from-file=-", "user add u --interactive=false")) {
+        for (String arguments : List.of(
+                "put k", "put k --from-file=-", "put k --from-file=/dev/stdin", "user add u --interactive=false")) {
             Result result = run(
                     "bash",
                     "-c",
                     PROGRAM + " --endpoints=127.0.0.1:" + ServerProcess.freePort() + " " + arguments + " <&-");
             assertThat(result.status()).as(result.output()).isEqualTo(128);
         }
+    }
+
+    @Test
+    void theServerExplainsALatin1FileName() throws Exception {
+        String line = PROGRAM.resolveSibling("kvorum") + " --print-config --config-file=$'caf\\351.yml'";
+        assertThat(run("bash", "-c", line).output()).contains("argument 2 is not valid UTF-8");
     }
 
     /** No class of a server: a command must not wait for what it does not need. */

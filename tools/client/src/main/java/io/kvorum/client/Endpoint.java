@@ -10,6 +10,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,10 @@ record Endpoint(String name, String authority, String host, int port, boolean se
     static Endpoint of(String text, boolean tls) {
         if (text.strip().startsWith("unix://") || text.strip().startsWith("unixs://")) {
             String path = text.substring(text.indexOf("://") + 3).strip();
+            if (!StandardCharsets.UTF_8.newEncoder().canEncode(path)) {
+                throw new IllegalArgumentException(
+                        "\"" + text + "\" is not a valid endpoint: file names must be valid UTF-8");
+            }
             return new Endpoint(
                     text.strip(), "localhost", path, FILE, text.strip().startsWith("unixs:"));
         }

@@ -35,7 +35,7 @@ final class Login {
         this.settings = settings;
         logsIn = !settings.user().isEmpty() && settings.password().isSet();
         if (!logsIn && !settings.token().isSupplied()) {
-            token.set(settings.token().get());
+            token.set(configuredToken());
         }
     }
 
@@ -49,13 +49,20 @@ final class Login {
         try {
             present = token.get();
             if (present == null) {
-                present = logsIn ? logIn(member, deadline) : settings.token().get();
+                present = logsIn ? logIn(member, deadline) : configuredToken();
                 token.set(present);
             }
             return present;
         } finally {
             fetching.unlock();
         }
+    }
+
+    /** A token often comes from a file, as in {@code $(cat token)}, with the file's line ending or byte order mark. */
+    private String configuredToken() {
+        String given = settings.token().get();
+        String bare = FileText.withoutByteOrderMark(given).strip();
+        return bare.isEmpty() ? given : bare; // a blank token must be rejected, not treated as no token
     }
 
     private String logIn(Http2Connection member, Deadline deadline) {
@@ -138,7 +145,8 @@ final class Login {
                 try {
                     return FileText.read(file, 1 << 20).strip();
                 } catch (IOException unreadable) {
-                    throw new UncheckedIOException("cannot read the token file " + file, unreadable);
+                    throw new UncheckedIOException(
+                            "cannot read the token file " + file + " (" + unreadable + ")", unreadable);
                 }
             });
         }

@@ -46,6 +46,11 @@ public record Invocation(
 
     /** Resolves a file name against the working directory. */
     public Path file(String name) {
+        return file(directory, name);
+    }
+
+    /** Resolves a file name from the command line against a directory. */
+    public static Path file(Path directory, String name) {
         try {
             return directory.resolve(name);
         } catch (InvalidPathException unusable) {

@@ -16,10 +16,14 @@ import io.kvorum.ctl.text.Numbers;
 import io.kvorum.ctl.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Set;
 
 /** Writes a key (T60–T72). */
 public final class Put implements Action {
     private static final String ARGUMENTS = "put command needs 1 argument and input from stdin or 2 arguments";
+
+    /** These files are not opened, because a closed standard input would then look like an empty one. */
+    private static final Set<String> STANDARD_INPUT = Set.of("-", "/dev/stdin", "/dev/fd/0", "/proc/self/fd/0");
 
     public static Command command() {
         return new Command("put", "[options] <key> <value>", "Sets the value of a key")
@@ -78,7 +82,7 @@ public final class Put implements Action {
             }
             return Text.message(line.words().get(1));
         }
-        if (isInFile && !line.text("from-file").equals("-")) {
+        if (isInFile && !namesStandardInput(line)) {
             return content(line.text("from-file"), invocation);
         }
         try {
@@ -88,8 +92,15 @@ public final class Put implements Action {
             }
             return piped;
         } catch (IOException unreadable) {
-            throw Failure.badArguments(ARGUMENTS);
+            throw Failure.badArguments(
+                    isInFile
+                            ? "cannot read the value from " + FileProblem.text("standard input", unreadable)
+                            : ARGUMENTS);
         }
+    }
+
+    static boolean namesStandardInput(CommandLine line) {
+        return line.isGiven("from-file") && STANDARD_INPUT.contains(line.text("from-file"));
     }
 
     private static ByteString content(String name, Invocation invocation) {

@@ -5,21 +5,23 @@ import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.ctl.cli.Command;
 import io.kvorum.ctl.cli.CommandLine;
 import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.InputLines;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.cli.Parser;
 import io.kvorum.ctl.cli.Usage;
 import io.kvorum.ctl.text.Words;
+import java.io.BufferedInputStream;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the sections of a transaction, each terminated by a blank line (T111, T114). */
 final class TxnLines {
     private final Invocation invocation;
-    private final Lines lines;
+    private final InputLines lines;
 
     TxnLines(Invocation invocation) {
         this.invocation = invocation;
-        this.lines = new Lines(invocation.in());
+        this.lines = new InputLines(new BufferedInputStream(invocation.in()));
     }
 
     List<Compare> comparisons() {
@@ -40,7 +42,7 @@ final class TxnLines {
     }
 
     private String next(String section) {
-        String line = lines.next();
+        String line = lines.nextComplete();
         if (line == null) {
             // Input that was cut off must not run as a shorter transaction.
             String explanation = ": the input ended in the " + section + ", and nothing was sent. End each of the three"
@@ -74,6 +76,9 @@ final class TxnLines {
         } catch (IllegalArgumentException wrong) {
             invocation.error().line(Usage.usage(chosen.command(), invocation.program()));
             throw invalid(text);
+        }
+        if (chosen.command().name().equals("put") && Put.namesStandardInput(line)) {
+            throw invalid(text + " (standard input contains the transaction; name a file in --from-file)");
         }
         return switch (chosen.command().name()) {
             case "put" ->

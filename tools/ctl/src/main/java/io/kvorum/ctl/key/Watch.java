@@ -5,10 +5,12 @@ import io.kvorum.ctl.cli.Command;
 import io.kvorum.ctl.cli.CommandLine;
 import io.kvorum.ctl.cli.Failure;
 import io.kvorum.ctl.cli.Flag;
+import io.kvorum.ctl.cli.InputLines;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.cli.Parser;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.text.Words;
+import java.io.BufferedInputStream;
 import java.util.List;
 
 /** Shows changes as they happen (T140–T159). */
@@ -64,8 +66,8 @@ public final class Watch implements Action {
             Thread printing = new Thread(() -> stream.followForEver(), "watches");
             printing.setDaemon(true);
             printing.start();
-            Lines lines = new Lines(invocation.in());
-            for (String typed = lines.next(); typed != null; typed = lines.next()) {
+            InputLines lines = new InputLines(new BufferedInputStream(invocation.in()));
+            for (String typed = lines.nextComplete(); typed != null; typed = lines.nextComplete()) {
                 execute(typed, line.command(), stream, invocation);
             }
             throw new Failure(Failure.INVALID_INPUT, "error reading watch request line: EOF");

@@ -3,6 +3,7 @@ package io.kvorum.ctl.server;
 import io.kvorum.client.ClientBuilder;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
+import io.kvorum.ctl.cli.Invocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +74,7 @@ public record Connection(
         }
 
         private static Path existing(Path directory, String name) {
-            Path file = directory.resolve(name);
+            Path file = Invocation.file(directory, name);
             if (!Files.exists(file)) {
                 throw new IllegalArgumentException("open " + name + ": no such file or directory");
             }

@@ -2,6 +2,7 @@ package io.kvorum.ctl.session;
 
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.text.Quoted;
+import io.kvorum.ctl.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,9 @@ final class ExecErrors {
     static String describe(String program, IOException failure, Invocation invocation) {
         if (program.isEmpty()) {
             return "exec: no command";
+        }
+        if (!Text.isUtf8(program)) {
+            return "exec: " + Quoted.quote(program) + ": file names must be valid UTF-8";
         }
         if (program.contains("/")) {
             return forkExec(program, failure);

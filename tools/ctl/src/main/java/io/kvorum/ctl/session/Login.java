@@ -20,6 +20,15 @@ public record Login(String name, String password) {
         if (colon >= 0) {
             return new Login(user.substring(0, colon), user.substring(colon + 1));
         }
-        return new Login(user, Passwords.ask(prompt, invocation));
+        String entered = Passwords.ask(prompt, invocation);
+        if (entered.isEmpty()) {
+            // Not an error, because a server without authentication accepts the request.
+            invocation
+                    .error()
+                    .line(
+                            "Warning: not logging in as " + user + ", because no password was read. Standard input"
+                                    + " cannot carry both a password and a value; pass the password with its flag or in ETCDCTL_PASSWORD");
+        }
+        return new Login(user, entered);
     }
 }

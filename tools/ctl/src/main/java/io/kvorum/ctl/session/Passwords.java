@@ -1,12 +1,10 @@
 package io.kvorum.ctl.session;
 
 import io.kvorum.ctl.cli.Failure;
+import io.kvorum.ctl.cli.InputLines;
 import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.text.Text;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
+import java.util.Objects;
 
 /** Asks for passwords (T277–T280). */
 public final class Passwords {
@@ -43,22 +41,11 @@ public final class Passwords {
 
     /** Reads one line and no byte beyond it. A byte order mark is not part of the password. */
     public static String readLine(InputStream in) {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
-            int next = in.read();
-            while (next >= 0 && next != '\n') {
-                line.write(next);
-                next = in.read();
-            }
-        } catch (IOException unreadable) {
-            throw Failure.badArguments("failed to ask password: " + unreadable.getMessage());
+            String line = Objects.requireNonNullElse(new InputLines(in).next(), "");
+            return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
+        } catch (Failure unreadable) {
+            throw Failure.badArguments("failed to ask password: " + unreadable.message());
         }
-        byte[] bytes = line.toByteArray();
-        boolean crlf = bytes.length > 0 && bytes[bytes.length - 1] == '\r';
-        if (bytes.length > 1 && (bytes[0] == -1 && bytes[1] == -2 || bytes[0] == -2 && bytes[1] == -1)) {
-            throw Failure.badArguments("the password on standard input is in UTF-16; save it as UTF-8");
-        }
-        String text = Text.of(crlf ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 }

@@ -1,29 +1,27 @@
 package io.kvorum.ctl.shell;
 
+import io.kvorum.ctl.cli.InputLines;
 import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.cli.Output;
 import io.kvorum.ctl.cli.Surroundings;
 import io.kvorum.ctl.server.ServerPool;
-import io.kvorum.ctl.text.Text;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
 
 /** Commands from a pipe or a file, one after the other, up to the first that fails. */
 final class Script {
     private final Commands commands;
     private final Invocation invocation;
     private final boolean keepGoing;
-    private final InputStream in;
+    private final InputLines in;
 
     /** @param keepGoing whether to continue after a command fails */
     Script(Commands commands, Invocation invocation, boolean keepGoing) {
         this.commands = commands;
         this.invocation = invocation;
         this.keepGoing = keepGoing;
-        this.in = new BufferedInputStream(invocation.in());
+        this.in = new InputLines(new BufferedInputStream(invocation.in()));
     }
 
     /** Runs the commands, and returns the exit status of the last one that failed, or 0. */
@@ -32,7 +30,7 @@ final class Script {
         int failed = 0;
         int number = 0;
         StringBuilder lines = new StringBuilder();
-        for (String line = next(); line != null; line = next()) {
+        for (String line = in.next(); line != null; line = in.next()) {
             number++;
             TypedLine typed = TypedLine.of(lines.append(line).toString());
             if (typed.isOpen()) {
@@ -47,7 +45,7 @@ final class Script {
                 return failed;
             }
             Output out = invocation.out();
-            int status = commands.run(typed, InputStream.nullInputStream(), out, invocation.error(), process);
+            int status = commands.run(typed, new NoInput(), out, invocation.error(), process);
             if (status != 0) {
                 failed = status;
                 if (!keepGoing) {
@@ -68,20 +66,16 @@ final class Script {
         return first.equals("exit") || first.equals("quit");
     }
 
-    private @Nullable String next() {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        try {
-            int next = in.read();
-            if (next < 0) {
-                return null;
-            }
-            while (next >= 0 && next != '\n') {
-                line.write(next);
-                next = in.read();
-            }
-            return Text.of(line.toByteArray());
-        } catch (IOException unreadable) {
-            return null;
+    /** The standard input of a script's commands. An empty stream would be taken for an empty value or password. */
+    private static final class NoInput extends InputStream {
+        @Override
+        public int read() throws IOException {
+            throw new IOException("the shell reads its commands from it");
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            return read();
         }
     }
 }

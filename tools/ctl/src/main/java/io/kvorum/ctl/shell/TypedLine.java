@@ -61,8 +61,8 @@ final class TypedLine {
                 at = end < 0 ? line.length() : end;
             } else if (Character.isWhitespace(character)) {
                 at++;
-            } else if (character == '\\' && line.startsWith("\n", at + 1)) {
-                at += 2;
+            } else if (character == '\\' && line.startsWith("\n", skipCarriageReturn(at + 1))) {
+                at = skipCarriageReturn(at + 1) + 1;
             } else {
                 words.add(word());
             }
@@ -101,7 +101,9 @@ final class TypedLine {
             if (character == '"') {
                 return;
             }
-            if (character == '\\' && at < line.length() && "\"\\$`\n".indexOf(line.charAt(at)) >= 0) {
+            if (character == '\\'
+                    && at < line.length()
+                    && ("\"\\$`\n".indexOf(line.charAt(at)) >= 0 || line.startsWith("\r\n", at))) {
                 escaped(text);
             } else {
                 text.append(character);
@@ -112,6 +114,7 @@ final class TypedLine {
 
     /** Reads the character after a backslash. An escaped newline is dropped. */
     private void escaped(StringBuilder text) {
+        at = skipCarriageReturn(at);
         if (at == line.length()) {
             isOpen = true;
         } else if (line.charAt(at) == '\n') {
@@ -119,6 +122,12 @@ final class TypedLine {
         } else {
             text.append(line.charAt(at++));
         }
+    }
+
+    /** Skips the first half of a CRLF line ending, so that a backslash before it continues the line. */
+    private int skipCarriageReturn(int index) {
+        boolean endsLine = index + 1 == line.length() || line.startsWith("\n", index + 1);
+        return endsLine && line.startsWith("\r", index) ? index + 1 : index;
     }
 
     /** Escapes a text so that it parses as one word. */

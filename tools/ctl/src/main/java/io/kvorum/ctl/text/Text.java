@@ -37,12 +37,17 @@ public final class Text {
 
     /** The bytes of a text. */
     public static byte[] bytes(String text) {
+        return isUtf8(text) ? text.getBytes(StandardCharsets.UTF_8) : withBytes(text);
+    }
+
+    /** Whether the bytes of a text are valid UTF-8. */
+    public static boolean isUtf8(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (isByte(text, i)) {
-                return withBytes(text);
+                return false;
             }
         }
-        return text.getBytes(StandardCharsets.UTF_8);
+        return true;
     }
 
     /** The bytes of a text, for a protobuf message. */

@@ -27,6 +27,7 @@ import io.kvorum.ctl.output.AuthViews;
 import io.kvorum.ctl.output.Change;
 import io.kvorum.ctl.session.Passwords;
 import io.kvorum.ctl.session.Session;
+import io.kvorum.ctl.text.Text;
 import java.util.List;
 
 /** Users (T270–T287). */
@@ -120,6 +121,7 @@ public final class User implements Action {
             } else {
                 request.setPassword(password(argument, line, invocation));
             }
+            requireUtf8(request.getPassword());
         }
         try (Session session = Session.open(line, invocation)) {
             AuthUserAddResponse response =
@@ -127,6 +129,14 @@ public final class User implements Action {
             session.print(new Change(
                     "User " + request.getName() + " created", response.hasHeader(), response.getHeader(), response));
         }
+    }
+
+    /** Protobuf would replace each invalid byte with a question mark, and so set another password. */
+    private static void requireUtf8(String password) {
+        Failure.require(Text.isUtf8(password), "the new password is not valid UTF-8; save or type it as UTF-8");
+        Failure.require(
+                password.indexOf('\0') < 0,
+                "the new password contains NUL bytes, so it is probably UTF-16; save it as UTF-8");
     }
 
     private static String password(String user, CommandLine line, Invocation invocation) {
@@ -181,6 +191,7 @@ public final class User implements Action {
                 .setName(name)
                 .setPassword(password(name, line, invocation))
                 .build();
+        requireUtf8(request.getPassword());
         try (Session session = Session.open(line, invocation)) {
             AuthUserChangePasswordResponse response = session.askPatiently(
                     "etcdserverpb.Auth/UserChangePassword", request, AuthUserChangePasswordResponse.parser());

@@ -139,7 +139,7 @@ final class V2Commands {
                 line.append((char) next);
             }
         } catch (IOException unreadable) {
-            return "";
+            throw Members.plain("failed to ask password: " + unreadable.getMessage());
         }
         return line.toString();
     }

@@ -42,9 +42,7 @@ final class MeasuredStorage extends StorageDecorator {
                 "1 while the storage is being defragmented, 0 otherwise.",
                 () -> Math.min(1, defragmenting.get()));
         metrics.gauge(
-                "etcd_mvcc_db_open_read_transactions",
-                "Storage cursors and snapshots that are open.",
-                openReads::get);
+                "etcd_mvcc_db_open_read_transactions", "Storage cursors and snapshots that are open.", openReads::get);
     }
 
     @Override

@@ -55,12 +55,10 @@ record CallEnvironment(
 
     Metrics.Counter receivedBytes() {
         return metrics.counter(
-                "etcd_network_client_grpc_received_bytes_total",
-                "Bytes in the gRPC requests of clients.");
+                "etcd_network_client_grpc_received_bytes_total", "Bytes in the gRPC requests of clients.");
     }
 
     Metrics.Counter sentBytes() {
-        return metrics.counter(
-                "etcd_network_client_grpc_sent_bytes_total", "Bytes in the gRPC responses to clients.");
+        return metrics.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes in the gRPC responses to clients.");
     }
 }

@@ -19,7 +19,8 @@ public final class RaftMetrics {
 
     public RaftMetrics(Metrics metrics, RaftStatus status) {
         this.metrics = metrics;
-        leaderChanges = metrics.counter("etcd_server_leader_changes_seen_total", "Times that this member has learned of a new leader.");
+        leaderChanges = metrics.counter(
+                "etcd_server_leader_changes_seen_total", "Times that this member has learned of a new leader.");
         droppedMessages = metrics.counter(
                 "kvorum_raft_messages_dropped_total", "Number of peer messages dropped because the queue was full.");
         refusedMessages = metrics.counter(
@@ -29,10 +30,12 @@ public final class RaftMetrics {
                 "kvorum_raft_promises_dropped_total",
                 "Number of votes and acknowledgements dropped because too many were waiting for the log.");
         lateHeartbeats = metrics.counter(
-                "etcd_server_heartbeat_send_failures_total",
-                "Heartbeats that this member sent late as the leader.");
+                "etcd_server_heartbeat_send_failures_total", "Heartbeats that this member sent late as the leader.");
         // A gauge, although it only grows: that is its type in etcd.
-        metrics.gauge("etcd_disk_wal_write_bytes_total", "Bytes appended to the write-ahead log since startup.", logBytes::sum);
+        metrics.gauge(
+                "etcd_disk_wal_write_bytes_total",
+                "Bytes appended to the write-ahead log since startup.",
+                logBytes::sum);
         syncSeconds = metrics.histogram(
                 "etcd_disk_wal_fsync_duration_seconds",
                 "Time to sync the write-ahead log to disk.",
@@ -46,9 +49,7 @@ public final class RaftMetrics {
                 "1 if this member knows the current leader, 0 otherwise.",
                 () -> status.view().leader().isPresent() ? 1 : 0);
         metrics.gauge(
-                "etcd_server_is_leader",
-                "1 on the leader, 0 on the other members.",
-                () -> status.leads() ? 1 : 0);
+                "etcd_server_is_leader", "1 on the leader, 0 on the other members.", () -> status.leads() ? 1 : 0);
         metrics.gauge(
                 "etcd_server_proposals_committed_total",
                 "Index of the last log entry that this member knows to be committed.",

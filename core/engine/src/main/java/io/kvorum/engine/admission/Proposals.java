@@ -96,10 +96,12 @@ public final class Proposals implements Component {
         this.table = new PendingTable(CAPACITY, runtime.random("request-id").nextInt());
         this.times = new RequestTimes(runtime);
         Metrics metrics = runtime.metrics();
-        this.failed =
-                metrics.counter("etcd_server_proposals_failed_total", "Proposals from this member that failed or timed out.");
+        this.failed = metrics.counter(
+                "etcd_server_proposals_failed_total", "Proposals from this member that failed or timed out.");
         metrics.gauge(
-                "etcd_server_proposals_pending", "Proposals from this member that are waiting for their result.", table::size);
+                "etcd_server_proposals_pending",
+                "Proposals from this member that are waiting for their result.",
+                table::size);
     }
 
     /** Names the algorithm that takes proposals from now on, and begins to sweep. Once. */

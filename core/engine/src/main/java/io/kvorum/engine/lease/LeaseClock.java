@@ -77,7 +77,8 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
         this.deadlines = new LeaseDeadlines(
                 runtime, lane, this::now, electionTimeout, requestTimeout, proposer, new LeaseCheckpoints(checkpoints));
         this.renewed = runtime.metrics()
-                .counter("etcd_debugging_lease_renewed_total", "Lease renewals that this member handled as the leader.");
+                .counter(
+                        "etcd_debugging_lease_renewed_total", "Lease renewals that this member handled as the leader.");
     }
 
     @Override

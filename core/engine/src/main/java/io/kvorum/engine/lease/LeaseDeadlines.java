@@ -73,7 +73,9 @@ final class LeaseDeadlines {
         this.proposer = proposer;
         this.checkpoints = checkpoints;
         this.expiredLeases = runtime.metrics()
-                .counter("etcd_debugging_server_lease_expired_total", "Leases whose TTL ran out while this member was the leader.");
+                .counter(
+                        "etcd_debugging_server_lease_expired_total",
+                        "Leases whose TTL ran out while this member was the leader.");
     }
 
     void add(TimedLease record) {

@@ -17,10 +17,7 @@ public final class HashMeters {
     public HashMeters(NodeRuntime runtime) {
         clock = runtime.clock();
         rows = runtime.metrics()
-                .histogram(
-                        "etcd_mvcc_hash_duration_seconds",
-                        "Time to compute the result of a Hash request.",
-                        SECONDS);
+                .histogram("etcd_mvcc_hash_duration_seconds", "Time to compute the result of a Hash request.", SECONDS);
         revisions = runtime.metrics()
                 .histogram(
                         "etcd_mvcc_hash_rev_duration_seconds",

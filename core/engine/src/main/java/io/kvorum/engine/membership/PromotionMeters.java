@@ -13,8 +13,7 @@ final class PromotionMeters {
     PromotionMeters(Metrics metrics) {
         this.metrics = metrics;
         this.successes = metrics.counter(
-                "etcd_server_learner_promote_successes",
-                "Learners that this member promoted as the leader.");
+                "etcd_server_learner_promote_successes", "Learners that this member promoted as the leader.");
     }
 
     void succeeded(MembershipChange change) {

@@ -77,8 +77,8 @@ public final class ReadGate implements Component {
         this.arrivals = lane.signal(this::beginRound);
         this.progress = lane.signal(this::releaseApplied);
         this.roundEnds = lane.signal(this::endRound);
-        this.failedRounds = runtime.metrics()
-                .counter("etcd_server_read_indexes_failed_total", "Read index requests that failed.");
+        this.failedRounds =
+                runtime.metrics().counter("etcd_server_read_indexes_failed_total", "Read index requests that failed.");
         this.slowRounds = runtime.metrics()
                 .counter(
                         "etcd_server_slow_read_indexes_total",

@@ -41,10 +41,10 @@ public final class Waiters implements KeyListener, Component {
     public Waiters(Lane applyLane, Metrics metrics, KeysV2Part keys) {
         this.keys = keys;
         this.requests = metrics.counter(
-                "etcd_debugging_store_watch_requests_total",
-                "Watch requests received through the v2 API.");
+                "etcd_debugging_store_watch_requests_total", "Watch requests received through the v2 API.");
         this.news = applyLane.signal(this::work);
-        metrics.gauge("etcd_debugging_store_watchers", "Clients of the v2 API that are waiting for a change.", () -> count);
+        metrics.gauge(
+                "etcd_debugging_store_watchers", "Clients of the v2 API that are waiting for a change.", () -> count);
     }
 
     /** How many wait. Any thread. */

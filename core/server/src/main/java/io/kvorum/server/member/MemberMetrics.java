@@ -46,7 +46,8 @@ public final class MemberMetrics {
                 () -> 1,
                 "server_version",
                 Release.version());
-        metrics.gauge("etcd_server_quota_backend_bytes", "Storage size at which the NOSPACE alarm is raised.", () -> quota);
+        metrics.gauge(
+                "etcd_server_quota_backend_bytes", "Storage size at which the NOSPACE alarm is raised.", () -> quota);
         metrics.gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
                 "Bytes that the storage occupies, including its free space.",

@@ -12,7 +12,9 @@ public final class AuthStore {
     /** Shows the revision of the users under etcd's name. */
     public void measure(Metrics metrics) {
         metrics.gauge(
-                "etcd_debugging_auth_revision", "Revision of the users and roles; each change increments it.", () -> published.revision());
+                "etcd_debugging_auth_revision",
+                "Revision of the users and roles; each change increments it.",
+                () -> published.revision());
     }
 
     /** As of the last executed entry. Apply lane. */

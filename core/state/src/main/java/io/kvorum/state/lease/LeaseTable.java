@@ -58,10 +58,14 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     /** @param observer learns of each grant and each end */
     public LeaseTable(Metrics metrics, LeaseObserver<L> observer) {
         this.observer = observer;
-        this.granted = metrics.counter("etcd_debugging_lease_granted_total", "Lease grants that this member has applied.");
-        this.revoked = metrics.counter("etcd_debugging_lease_revoked_total", "Lease revocations that this member has applied.");
+        this.granted =
+                metrics.counter("etcd_debugging_lease_granted_total", "Lease grants that this member has applied.");
+        this.revoked = metrics.counter(
+                "etcd_debugging_lease_revoked_total", "Lease revocations that this member has applied.");
         this.lifetimes = metrics.histogram(
-                "etcd_debugging_lease_ttl_total", "TTLs with which leases were granted, in seconds.", Metrics.doublingBuckets(1, 24));
+                "etcd_debugging_lease_ttl_total",
+                "TTLs with which leases were granted, in seconds.",
+                Metrics.doublingBuckets(1, 24));
     }
 
     /** What the table stores; to be declared when the backend is opened. */

@@ -20,8 +20,8 @@ final class MvccMetrics {
         ranges = metrics.counter("etcd_mvcc_range_total", "Range reads executed.");
         transactions = metrics.counter("etcd_mvcc_txn_total", "Transactions that executed more than one operation.");
         searches = metrics.counter("kvorum_mvcc_searches_total", "Number of key index searches made for reads.");
-        compactedRevisions =
-                metrics.counter("etcd_debugging_mvcc_db_compaction_keys_total", "Key revisions removed by compactions.");
+        compactedRevisions = metrics.counter(
+                "etcd_debugging_mvcc_db_compaction_keys_total", "Key revisions removed by compactions.");
         // A gauge, although it only grows: that is its type in etcd.
         metrics.gauge(
                 "etcd_debugging_mvcc_total_put_size_in_bytes",
@@ -32,7 +32,9 @@ final class MvccMetrics {
                 "Keys that exist at the current revision.",
                 () -> store.index().live());
         metrics.gauge(
-                "etcd_debugging_mvcc_current_revision", "Latest revision that clients can read on this member.", store::publishedRevision);
+                "etcd_debugging_mvcc_current_revision",
+                "Latest revision that clients can read on this member.",
+                store::publishedRevision);
         metrics.gauge(
                 "etcd_debugging_mvcc_compact_revision",
                 "Revision below which the history has been discarded.",

@@ -29,7 +29,8 @@ final class KeyCounts {
                         "Reads of v2 keys that this member has served.",
                         "action",
                         "get");
-            case EXPIRE -> metrics.counter("etcd_debugging_store_expires_total", "Keys of the v2 API whose TTL ran out.");
+            case EXPIRE ->
+                metrics.counter("etcd_debugging_store_expires_total", "Keys of the v2 API whose TTL ran out.");
             default ->
                 metrics.counter(
                         "etcd_debugging_store_writes_total",

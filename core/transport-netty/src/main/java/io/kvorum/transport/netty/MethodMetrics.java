@@ -38,12 +38,8 @@ public final class MethodMetrics {
             type(method)
         };
         started = metrics.counter("grpc_server_started_total", "Calls that have started.", labels);
-        received = metrics.counter(
-                "grpc_server_msg_received_total",
-                "Request messages received.",
-                labels);
-        sent = metrics.counter(
-                "grpc_server_msg_sent_total", "Response messages sent.", labels);
+        received = metrics.counter("grpc_server_msg_received_total", "Request messages received.", labels);
+        sent = metrics.counter("grpc_server_msg_sent_total", "Response messages sent.", labels);
         seconds = !timed
                 ? null
                 : metrics.histogram(
@@ -53,9 +49,7 @@ public final class MethodMetrics {
                         labels);
         for (StatusCode code : StatusCode.values()) {
             handled[code.number()] = metrics.counter(
-                    "grpc_server_handled_total",
-                    "Calls that have completed, by status code.",
-                    withCode(labels, code));
+                    "grpc_server_handled_total", "Calls that have completed, by status code.", withCode(labels, code));
         }
     }
 

@@ -15,13 +15,14 @@ public final class WatchMeters {
         metrics.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams that are open.", streams::getAsInt);
         metrics.gauge("etcd_debugging_mvcc_watcher_total", "Active watchers on all streams.", watchers::getAsInt);
         metrics.gauge(
-                "etcd_debugging_mvcc_slow_watcher_total", "Watchers that are catching up from the history.", () -> lagging);
+                "etcd_debugging_mvcc_slow_watcher_total",
+                "Watchers that are catching up from the history.",
+                () -> lagging);
         metrics.gauge(
                 "etcd_debugging_mvcc_pending_events_total",
                 "Watch events that have not reached the transport yet.",
                 () -> publishedChanges.getAsLong() + underWay.sum());
-        this.events =
-                metrics.counter("etcd_debugging_mvcc_events_total", "Events dispatched to watchers.");
+        this.events = metrics.counter("etcd_debugging_mvcc_events_total", "Events dispatched to watchers.");
     }
 
     /** Watch lane. */

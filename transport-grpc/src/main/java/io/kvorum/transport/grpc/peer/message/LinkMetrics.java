@@ -24,10 +24,9 @@ final class LinkMetrics {
         this.metrics = metrics;
         this.self = self;
         this.to = member.toString();
-        bytes = metrics.counter(
-                "etcd_network_peer_sent_bytes_total", "Bytes in the messages to a peer.", "To", to);
+        bytes = metrics.counter("etcd_network_peer_sent_bytes_total", "Bytes in the messages to a peer.", "To", to);
         failures = metrics.counter(
-                "etcd_network_peer_sent_failures_total", "Failed attempts to send to a peer.", "To", to);
+                "etcd_network_peer_sent_failures_total", "Messages to a peer that were dropped.", "To", to);
         disconnected = metrics.counter(
                 "etcd_network_disconnected_peers_total",
                 "Times that the connection to a peer was lost.",
@@ -39,7 +38,7 @@ final class LinkMetrics {
         droppedBulk = dropped("bulk");
         roundTrip = metrics.histogram(
                 "etcd_network_peer_round_trip_time_seconds",
-                "Time for a probe to reach a peer and return.",
+                "Time for a ping to reach a peer and return.",
                 ROUND_TRIPS,
                 "To",
                 to);

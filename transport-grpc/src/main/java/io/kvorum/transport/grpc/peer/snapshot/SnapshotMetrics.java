@@ -50,15 +50,9 @@ final class SnapshotMetrics {
                     label,
                     member);
             successes = metrics.counter(
-                    "etcd_network_snapshot_" + verb + "_success",
-                    "Snapshot transfers that completed.",
-                    label,
-                    member);
+                    "etcd_network_snapshot_" + verb + "_success", "Snapshot transfers that completed.", label, member);
             failures = metrics.counter(
-                    "etcd_network_snapshot_" + verb + "_failures",
-                    "Snapshot transfers that failed.",
-                    label,
-                    member);
+                    "etcd_network_snapshot_" + verb + "_failures", "Snapshot transfers that failed.", label, member);
             seconds = metrics.histogram(
                     "etcd_network_snapshot_" + verb + "_total_duration_seconds",
                     "Duration of a completed snapshot transfer.",

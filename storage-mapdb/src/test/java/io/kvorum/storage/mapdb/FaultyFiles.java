@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb;
 
+import io.kvorum.storage.mapdb.disk.DiskFullException;
 import io.kvorum.storage.mapdb.disk.StoreFile;
 import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.disk.StoreReader;
@@ -16,6 +17,8 @@ public final class FaultyFiles implements StoreFiles {
     private volatile boolean failNextWrite;
     private volatile boolean failNextSync;
     private volatile long spaceLeft = Long.MAX_VALUE;
+    private volatile long usableBytes = Long.MAX_VALUE;
+    private volatile String fullName;
     private volatile String spoiledName;
     private final Map<Path, StoreReader> readers = new ConcurrentHashMap<>();
 
@@ -34,6 +37,20 @@ public final class FaultyFiles implements StoreFiles {
     /** From now on, {@code bytes} can be written and no more. */
     void leaveSpace(long bytes) {
         spaceLeft = bytes;
+    }
+
+    /** Sets the free space that the disk reports, without limiting writes. */
+    public void reportUsableBytes(long bytes) {
+        usableBytes = bytes;
+    }
+
+    /** The next write at the start of the named file finds the disk full after one byte. */
+    public void fillDiskOnceAtStartOf(String name) {
+        fullName = name;
+    }
+
+    public boolean isFullDiskPending() {
+        return fullName != null;
     }
 
     long spaceLeft() {
@@ -96,6 +113,11 @@ public final class FaultyFiles implements StoreFiles {
         files.syncDirectory(directory);
     }
 
+    @Override
+    public long usableBytes(Path directory) {
+        return usableBytes;
+    }
+
     private final class FaultyFile implements StoreFile {
         private final StoreFile file;
         private final String name;
@@ -120,6 +142,11 @@ public final class FaultyFiles implements StoreFiles {
             if (failNextWrite) {
                 failNextWrite = false;
                 throw new IOException("a write was made to fail");
+            }
+            if (position == 0 && name.equals(fullName)) {
+                fullName = null;
+                file.write(ByteBuffer.wrap(new byte[] {source.get()}), position);
+                throw new DiskFullException("No space left on device");
             }
             if (source.remaining() > spaceLeft) {
                 source.limit(source.position() + (int) spaceLeft);

@@ -7,6 +7,7 @@ import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.storage.mapdb.FaultyFiles;
 import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,27 @@ final class PageStoreTest {
         try (PageStore store = PageStore.open(files, directory, SETTINGS, onDamage)) {
             assertThat(content(new JournaledVolume(store))).isEqualTo(model);
             assertThat(store.leaked()).isEqualTo(42);
+        }
+    }
+
+    @Test
+    void aCommitWaitsForSpaceAtTheFirstWriteOfAJournalHeaderSlot() throws IOException {
+        FreeSpace space = new FreeSpace(files, directory);
+        try (PageStore store = created()) {
+            JournaledVolume volume = new JournaledVolume(store);
+            volume.ensureAvailable(BYTES);
+            volume.putLong(0, 1);
+            store.commit(volume.freeze(0), space);
+
+            // Low space forces a checkpoint, whose header goes to the slot that is still a hole
+            files.reportUsableBytes(0);
+            files.fillDiskOnceAtStartOf(PageStore.JOURNAL);
+            volume.putLong(0, 2);
+            store.commit(volume.freeze(0), space);
+            assertThat(files.isFullDiskPending()).isFalse();
+        }
+        try (PageStore store = PageStore.open(files, directory, SETTINGS, onDamage)) {
+            assertThat(new JournaledVolume(store).getLong(0)).isEqualTo(2);
         }
     }
 

@@ -50,7 +50,6 @@ nav:
       - upgrades.md
       - recovery.md
       - archive.md
-      - archive-s3.md
       - standby.md
       - undelete.md
       - kvorumutl.md
@@ -76,7 +75,6 @@ nav:
   - Research:
       - simulation.md
       - benchmarks.md
-      - kubernetes-benchmark.md
       - etcd's behaviour:
           - rules/README.md
           - rules/behaviour.md

@@ -5,6 +5,7 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.storage.mapdb.allocation.BlockStore;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.disk.StoreFiles;
@@ -39,6 +40,7 @@ final class Generation {
     private final JournaledVolume volume;
     private final DB database;
     private final StoreDirect store;
+    private final BlockStore blocks;
     private final ValueCatalog catalog;
     private final ValueFiles values;
     private volatile Tree[] trees = new Tree[0];
@@ -48,8 +50,9 @@ final class Generation {
         this.directory = directory;
         this.pages = pages;
         this.volume = new JournaledVolume(pages);
-        this.database = DBMaker.volumeDB(volume, exists).make();
-        this.store = (StoreDirect) database.getStore();
+        this.store = (StoreDirect) DBMaker.volumeDB(volume, exists).make().getStore();
+        this.blocks = new BlockStore(store, volume);
+        this.database = blocks.openDatabase();
         this.leaked = pages.leaked();
         this.catalog = new ValueCatalog(database);
         this.values = values.apply(catalog);
@@ -196,7 +199,7 @@ final class Generation {
     /** Takes everything up to now for a commit. The writer's, between batches. */
     FrozenPages freeze() {
         store.commit();
-        return volume.freeze(leaked);
+        return volume.freeze(unlistedBytes());
     }
 
     /** The flush lane's, or the creator's. */
@@ -206,12 +209,13 @@ final class Generation {
 
     /** The flush lane's, for the store that is in use. */
     void commit(FrozenPages frozen, FreeSpace space) throws IOException {
+        blocks.saveSpace(space.isLow());
         pages.commit(frozen, space);
     }
 
     /** Writes out what is in memory, while the store is being made. */
     void spill() throws IOException {
-        pages.commit(volume.freeze(leaked));
+        pages.commit(volume.freeze(unlistedBytes()));
     }
 
     /** Makes a new store durable, and journalled from now on. */
@@ -255,7 +259,7 @@ final class Generation {
     }
 
     long inUseBytes() {
-        return Math.max(0, touchedBytes() - store.getFreeSize() - leaked) + values.liveValueBytes();
+        return Math.max(0, touchedBytes() - store.getFreeSize() - unlistedBytes()) + values.liveValueBytes();
     }
 
     /** About what a rebuild writes: the live rows of the trees, and the values that it moves into them. */
@@ -264,7 +268,12 @@ final class Generation {
     }
 
     private long touchedBytes() {
-        return store.getTotalSize() - UntouchedSpace.bytes(volume);
+        return store.getTotalSize() - UntouchedSpace.bytes(volume) - blocks.untouchedBytes();
+    }
+
+    /** Unused space that is not in MapDB's free lists. It is committed as one sum, so releases without the bitmap subtract it too. */
+    private long unlistedBytes() {
+        return leaked + blocks.freeBytesChange();
     }
 
     long journalBytes() {

@@ -16,10 +16,14 @@ final class KilledWriter {
 
     public static void main(String[] arguments) {
         Path directory = Path.of(arguments[0]);
-        RecordedBatches batches = new RecordedBatches(Long.parseLong(arguments[1]));
+        long seed = Long.parseLong(arguments[1]);
+        RecordedBatches batches = new RecordedBatches(seed);
         StorageBackend storage = open(directory, new ThreadedRuntime(directory));
         System.out.println("open");
         while (true) {
+            if (seed % 2 == 0) {
+                RecordedBatches.pad(storage);
+            }
             for (int i = 0; i < BATCHES_PER_FLUSH; i++) {
                 storage.apply(batches.next());
             }

@@ -60,7 +60,7 @@ final class PowerLossTest {
         int acknowledged = 0;
         for (int crash = 1; crash <= CRASHES_IN_A_ROW; crash++) {
             PowerLossFiles files = new PowerLossFiles(random, random.nextInt(crash == 1 ? 1_500 : 300), syncs);
-            acknowledged = life(files, directory, batches, acknowledged, random);
+            acknowledged = life(files, directory, batches, acknowledged, random, syncs && seed % 2 == 0);
             Path remains = root.resolve((syncs ? "synced-" : "unsynced-") + seed + "-" + crash);
             files.copyRemains(directory, remains);
             directory = remains;
@@ -75,7 +75,12 @@ final class PowerLossTest {
 
     /** From opening to the loss of power; returns the last batch that is known to be flushed. */
     private int life(
-            PowerLossFiles files, Path directory, RecordedBatches batches, int acknowledgedBefore, Random random) {
+            PowerLossFiles files,
+            Path directory,
+            RecordedBatches batches,
+            int acknowledgedBefore,
+            Random random,
+            boolean padded) {
         int acknowledged = acknowledgedBefore;
         try (ThreadedRuntime runtime = new ThreadedRuntime(directory)) {
             StorageBackend storage = open(files, directory, runtime);
@@ -85,6 +90,9 @@ final class PowerLossTest {
             acknowledged = state;
             StorageSnapshot snapshot = null;
             while (true) {
+                if (padded) {
+                    RecordedBatches.pad(storage);
+                }
                 storage.apply(batches.next());
                 int applied = batches.last();
                 switch (random.nextInt(12)) {

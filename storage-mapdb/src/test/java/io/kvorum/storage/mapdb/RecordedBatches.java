@@ -70,6 +70,16 @@ final class RecordedBatches {
         rows.put(key, value);
     }
 
+    /** Grows the data file to the size from which the block allocator is used, without changing any row. */
+    static void pad(StorageBackend storage) {
+        int bytes = 1 << 20;
+        if (storage.stats().onDisk() < bytes) {
+            Bytes key = Bytes.utf8("padding");
+            storage.apply(
+                    new WriteBatch().put(META, key, Bytes.wrap(new byte[bytes])).delete(META, key));
+        }
+    }
+
     /** The present rows as one replacement, which changes nothing but the files. */
     SortedRows replacement() {
         Iterator<Map.Entry<Bytes, Bytes>> all = rows.entrySet().iterator();

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -131,7 +130,7 @@ final class UndeleteIT {
     }
 
     private long archivedRevision() {
-        try (ObjectStore store = ObjectStores.open(directory.resolve("archive").toString(), Optional.empty())) {
+        try (ObjectStore store = ObjectStores.open(directory.resolve("archive").toString())) {
             return Catalogue.read(new Archive(store, null))
                     .lastRecoverable()
                     .map(timeline -> timeline.end().revision())

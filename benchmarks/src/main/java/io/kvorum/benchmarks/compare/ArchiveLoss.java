@@ -16,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -66,7 +65,7 @@ record ArchiveLoss(long keys, double warmupSeconds) implements Trial {
 
     private static long archivedUntil(MeasuredServer server) {
         try (ObjectStore store =
-                ObjectStores.open(server.directory().resolve("archive").toString(), Optional.empty())) {
+                ObjectStores.open(server.directory().resolve("archive").toString())) {
             return Target.LATEST
                     .select(new Archive(store, null).inventories())
                     .end()

@@ -13,6 +13,7 @@ import io.kvorum.server.plugin.Port;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.export.Exporter;
 import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.export.ExporterFactory;
@@ -34,7 +35,12 @@ final class MemberExporters {
     private static final Logger LOG = LoggerFactory.getLogger(MemberExporters.class);
     private static final long FLUSH_TIMEOUT_SECONDS = 5;
 
-    private record Context(NodeRuntime runtime, long clusterId, MemberId memberId, Optional<Path> pluginDirectory)
+    private record Context(
+            NodeRuntime runtime,
+            long clusterId,
+            MemberId memberId,
+            Optional<Path> pluginDirectory,
+            ServiceLookup services)
             implements ExporterContext {}
 
     private MemberExporters() {}
@@ -45,10 +51,12 @@ final class MemberExporters {
         ThreadedNodeRuntime runtime = injector.getInstance(ThreadedNodeRuntime.class);
         OpenResources resources = injector.getInstance(OpenResources.class);
         NodeIdentity identity = injector.getInstance(NodeIdentity.class);
-        Optional<Path> plugins = Optional.of(configuration.get(PartSettings.PLUGIN_DIR))
-                .filter(directory -> !directory.isEmpty())
-                .map(Path::of);
-        Context context = new Context(runtime, identity.clusterId(), identity.memberId(), plugins);
+        Context context = new Context(
+                runtime,
+                identity.clusterId(),
+                identity.memberId(),
+                configuration.pluginDirectory(),
+                configuration.services());
         Map<String, Exporter> exporters = new HashMap<>();
         for (Part part : configuration.parts().of(Port.EXPORTER)) {
             Exporter exporter =

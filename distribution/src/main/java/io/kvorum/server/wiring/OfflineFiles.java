@@ -20,6 +20,7 @@ import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.NewerDataException;
+import io.kvorum.spi.ServiceLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,11 @@ public final class OfflineFiles implements MemberFiles {
     /** Found by its name. */
     public OfflineFiles() {
         LogSetup.apply("error", false, "stderr");
+    }
+
+    @Override
+    public ServiceLookup services() {
+        return configuration(List.of()).services();
     }
 
     @Override

@@ -41,7 +41,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -66,7 +65,7 @@ final class ArchiveHistoryTest {
 
     @Test
     void everyRestoreHasTheHashThatTheClusterHadAtThatRevision(@TempDir Path directory) throws IOException {
-        Archive archive = new Archive(ObjectStores.open(directory.toString(), Optional.empty()), null);
+        Archive archive = new Archive(ObjectStores.open(directory.toString()), null);
         try (TestCluster cluster = TestCluster.of(3)
                 .setting("archive", directory.toUri().toString())
                 .setting("archive-interval", "10ms")

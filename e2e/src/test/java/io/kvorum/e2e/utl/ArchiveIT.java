@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,8 +89,7 @@ final class ArchiveIT {
 
     private List<Inventory> timelines() {
         try {
-            return new Archive(ObjectStores.open(home.resolve("archive").toString(), Optional.empty()), null)
-                    .inventories();
+            return new Archive(ObjectStores.open(home.resolve("archive").toString()), null).inventories();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -54,6 +54,6 @@ final class ArchiveExporterFactory implements ExporterFactory {
         if (location.isEmpty()) {
             throw new ComponentException("the archive exporter needs a URL, such as --archive=file:///backup/kvorum");
         }
-        return ObjectStores.open(location, context.pluginDirectory());
+        return ObjectStores.open(location, context::services);
     }
 }

@@ -207,7 +207,7 @@ final class AccidentsTest {
     @Test
     void nothingIsWrittenWhileTheMountIsGone(@TempDir Path home) throws IOException {
         Path mount = home.resolve("mount");
-        Archive archive = new Archive(ObjectStores.open(mount.toString(), Optional.empty()), null);
+        Archive archive = new Archive(ObjectStores.open(mount.toString()), null);
         Leader leader = cluster.new Leader(archive, ArchivedCluster.ID, Map.of())
                 .start()
                 .write(3);

@@ -1,6 +1,7 @@
 package io.kvorum.spi.consensus;
 
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.wal.WalOpener;
@@ -68,4 +69,9 @@ public interface ConsensusContext {
      * @throws IllegalStateException if the factory's {@link ConsensusFactory#uses()} does not name it
      */
     PeerTransport peers();
+
+    /** Finds the plug-ins that extend this one. */
+    default ServiceLookup services() {
+        return ServiceLookup.ofClassPath();
+    }
 }

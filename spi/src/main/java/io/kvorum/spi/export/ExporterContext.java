@@ -1,6 +1,7 @@
 package io.kvorum.spi.export;
 
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,7 +17,12 @@ public interface ExporterContext {
     /** This member's ID. */
     MemberId memberId();
 
-    /** The value of {@code --plugin-dir}, for an exporter that has plug-ins of its own. Empty if the default applies. */
+    /** Finds the plug-ins that extend this one. */
+    default ServiceLookup services() {
+        return ServiceLookup.ofClassPath();
+    }
+
+    /** The value of {@code --plugin-dir}; empty if the default applies. To load classes from it, use {@link #services}. */
     default Optional<Path> pluginDirectory() {
         return Optional.empty();
     }

@@ -2,11 +2,15 @@ package io.kvorum.server.config;
 
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.config.source.Origin;
+import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +114,18 @@ public final class Configuration {
                 .map(url -> name + "=" + url)
                 .reduce((left, right) -> left + "," + right)
                 .orElse("");
+    }
+
+    /** The value of {@code --plugin-dir}; empty if the default applies. */
+    public Optional<Path> pluginDirectory() {
+        return Optional.of(get(PartSettings.PLUGIN_DIR))
+                .filter(directory -> !directory.isEmpty())
+                .map(Path::of);
+    }
+
+    /** Finds the plug-ins that extend other plug-ins. */
+    public ServiceLookup services() {
+        return InstalledPlugins.services(pluginDirectory());
     }
 
     public ChosenParts parts() {

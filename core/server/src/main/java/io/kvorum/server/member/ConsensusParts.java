@@ -43,6 +43,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                 birth.identity().clusterId(),
                 birth.bootstrap(),
                 configuration.get(ClusterSettings.INITIAL_ADVERTISE_PEER_URLS).urls(),
+                configuration.services(),
                 () -> directory.of("consensus"),
                 configuration.parts().wal().map(log -> opener(log, storage)),
                 Optional.of(peers).filter(used -> usesPeers()),

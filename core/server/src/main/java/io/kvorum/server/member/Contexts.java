@@ -6,6 +6,7 @@ import io.kvorum.server.directory.NewerData;
 import io.kvorum.server.plugin.Misfit;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.peer.PeerTransport;
@@ -34,6 +35,7 @@ public final class Contexts {
             long clusterId,
             Bootstrap bootstrap,
             List<String> peerUrls,
+            ServiceLookup services,
             Supplier<Path> ownDirectory,
             Optional<WalOpener> chosenLog,
             Optional<PeerTransport> chosenPeers,

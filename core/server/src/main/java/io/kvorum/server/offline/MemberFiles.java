@@ -2,6 +2,7 @@ package io.kvorum.server.offline;
 
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
@@ -18,6 +19,9 @@ public interface MemberFiles {
                 .orElseThrow(() -> new ComponentException(
                         "the server's libraries are missing from this program's lib directory; reinstall Kvorum"));
     }
+
+    /** Finds the plug-ins that extend other plug-ins, in the directory from which storage plug-ins are loaded. */
+    ServiceLookup services();
 
     /** What is done with a directory. */
     enum Access {

@@ -1,7 +1,9 @@
 package io.kvorum.server.plugin;
 
+import io.kvorum.spi.ServiceLookup;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The plug-ins that a program finds which was started from the archive. */
@@ -17,9 +19,22 @@ public final class InstalledPlugins {
      * @param folder where to look besides the class path; if none is given, the archive's own is taken
      */
     public static PluginRegistry registry(Optional<Path> folder) {
-        Optional<Path> used = folder.or(() -> Optional.ofNullable(System.getProperty(HOME_PROPERTY))
+        return PluginRegistry.of(PluginLoader.load(InstalledPlugins.class.getClassLoader(), orDefault(folder)));
+    }
+
+    /** Searches the same places as {@link #registry}. */
+    public static ServiceLookup services(Optional<Path> folder) {
+        return new ServiceLookup() {
+            @Override
+            public <T> List<T> find(Class<T> service) {
+                return PluginLoader.find(service, InstalledPlugins.class.getClassLoader(), orDefault(folder));
+            }
+        };
+    }
+
+    private static Optional<Path> orDefault(Optional<Path> folder) {
+        return folder.or(() -> Optional.ofNullable(System.getProperty(HOME_PROPERTY))
                 .map(home -> Path.of(home, "plugins"))
                 .filter(Files::isDirectory));
-        return PluginRegistry.of(PluginLoader.load(InstalledPlugins.class.getClassLoader(), used));
     }
 }

@@ -3,6 +3,7 @@ package io.kvorum.server.plugin;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.ComponentFactory;
 import io.kvorum.spi.KvorumPlugin;
+import io.kvorum.spi.ServiceLookup;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -42,10 +43,30 @@ public final class PluginLoader {
         return plugins;
     }
 
-    private static List<KvorumPlugin> loadEntry(Path entry, ClassLoader server) {
+    /** Implements {@link ServiceLookup#find}. */
+    static <T> List<T> find(Class<T> service, ClassLoader server, Optional<Path> folder) {
+        List<T> found = new ArrayList<>(ServiceLookup.ofClassPath().find(service));
+        for (Path entry : folder.map(PluginLoader::entries).orElse(List.of())) {
+            ClassLoader loader = loaderOf(entry, server, Optional.of(service));
+            found.addAll(PluginCode.call(loader, () -> "the plug-in in " + entry, () -> instantiate(service, loader)));
+        }
+        return found;
+    }
+
+    private static <T> List<T> instantiate(Class<T> service, ClassLoader loader) {
+        return ServiceLoader.load(service, loader).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
+    }
+
+    private static ClassLoader loaderOf(Path entry, ClassLoader server, Optional<Class<?>> service) {
         URL[] jars = (Files.isDirectory(entry) ? jarsIn(entry) : List.of(entry))
                 .stream().map(PluginLoader::toUrl).toArray(URL[]::new);
-        List<KvorumPlugin> found = loadServices(new PluginClassLoader(entry, jars, server), entry.toString());
+        return new PluginClassLoader(entry, jars, server, service);
+    }
+
+    private static List<KvorumPlugin> loadEntry(Path entry, ClassLoader server) {
+        List<KvorumPlugin> found = loadServices(loaderOf(entry, server, Optional.empty()), entry.toString());
         if (found.isEmpty()) {
             throw new ComponentException(
                     entry + " is in the plug-in directory but declares no plug-in in META-INF/services/"
@@ -57,9 +78,7 @@ public final class PluginLoader {
     /** Parts are asked for as well: a class that is missing shows here, and not when one of them is chosen. */
     private static List<KvorumPlugin> loadServices(ClassLoader loader, String place) {
         return PluginCode.call(loader, () -> "the plug-in in " + place, () -> {
-            List<KvorumPlugin> plugins = ServiceLoader.load(KvorumPlugin.class, loader).stream()
-                    .map(ServiceLoader.Provider::get)
-                    .toList();
+            List<KvorumPlugin> plugins = instantiate(KvorumPlugin.class, loader);
             for (KvorumPlugin plugin : plugins) {
                 for (Port port : Port.values()) {
                     port.factoriesOf(plugin).forEach(ComponentFactory::configKeys);

@@ -3,7 +3,7 @@ package io.kvorum.archive.s3;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;
 
-/** Identifies this jar to the server. The archive loads {@link S3StoreProvider} separately, with another class loader. */
+/** Identifies this jar to the server. The archive looks up {@link S3StoreProvider} as a service. */
 public final class S3Plugin implements KvorumPlugin {
     /** Called by the service loader. */
     public S3Plugin() {}

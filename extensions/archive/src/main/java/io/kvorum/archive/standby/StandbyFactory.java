@@ -14,7 +14,6 @@ import io.kvorum.spi.consensus.ConsensusFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -37,10 +36,6 @@ public final class StandbyFactory implements ConsensusFactory, OptionalComponent
             .withCheck(value -> value.toMillis() > 0, "must be at least 1ms")
             .withPlainName();
 
-    /** The server's own setting, because the archive's store may be a plug-in. */
-    private static final ConfigKey<String> PLUGIN_DIR =
-            ConfigKey.text("plugin-dir", "", "Plug-in directory").withPlainName();
-
     @Override
     public String name() {
         return "standby";
@@ -48,7 +43,7 @@ public final class StandbyFactory implements ConsensusFactory, OptionalComponent
 
     @Override
     public List<ConfigKey<?>> configKeys() {
-        return List.of(LOCATION, KEY_FILE, INTERVAL, PLUGIN_DIR);
+        return List.of(LOCATION, KEY_FILE, INTERVAL);
     }
 
     @Override
@@ -77,10 +72,7 @@ public final class StandbyFactory implements ConsensusFactory, OptionalComponent
         }
         String keyFile = config.get(KEY_FILE);
         ArchiveKey key = keyFile.isEmpty() ? null : ArchiveKey.read(Path.of(keyFile));
-        Optional<Path> plugins = Optional.of(config.get(PLUGIN_DIR))
-                .filter(directory -> !directory.isEmpty())
-                .map(Path::of);
-        Archive archive = new Archive(ObjectStores.open(config.get(LOCATION), plugins), key);
+        Archive archive = new Archive(ObjectStores.open(config.get(LOCATION), context::services), key);
         return new Standby(archive, context, config.get(INTERVAL));
     }
 }

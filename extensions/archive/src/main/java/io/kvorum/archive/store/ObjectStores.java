@@ -1,14 +1,11 @@
 package io.kvorum.archive.store;
 
 import io.kvorum.spi.ComponentException;
-import java.io.IOException;
+import io.kvorum.spi.ServiceLookup;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.ServiceLoader;
+import java.util.function.Supplier;
 
 /** Finds the store for a URL. */
 public final class ObjectStores {
@@ -16,14 +13,19 @@ public final class ObjectStores {
 
     private ObjectStores() {}
 
+    /** Opens a directory, or a store whose provider is on the class path. */
+    public static ObjectStore open(String location) {
+        return open(location, ServiceLookup::ofClassPath);
+    }
+
     /**
      * Opens a store without contacting it.
      *
      * @param location a URL, or the path of a directory
-     * @param plugins the plug-in directory, if it is not that of the installation
+     * @param plugins not called for a directory, so that a broken plug-in cannot prevent reading it
      * @throws ComponentException if the URL is invalid, or no provider supports its scheme
      */
-    public static ObjectStore open(String location, Optional<Path> plugins) {
+    public static ObjectStore open(String location, Supplier<ServiceLookup> plugins) {
         if (!isUrl(location)) {
             return new DirectoryStore(Path.of(location));
         }
@@ -31,7 +33,7 @@ public final class ObjectStores {
         try {
             return url.getScheme().equalsIgnoreCase("file")
                     ? DirectoryStore.of(url)
-                    : provider(url.getScheme(), plugins).open(url);
+                    : provider(url.getScheme(), plugins.get()).open(url);
         } catch (IllegalArgumentException invalid) {
             throw new ComponentException("invalid archive URL: " + invalid.getMessage(), invalid);
         }
@@ -57,17 +59,8 @@ public final class ObjectStores {
         return url;
     }
 
-    private static ObjectStoreProvider provider(String scheme, Optional<Path> plugins) {
-        ClassLoader own = ObjectStores.class.getClassLoader();
-        List<ClassLoader> loaders = new ArrayList<>(List.of(own));
-        try {
-            loaders.addAll(StoreClassLoader.ofPlugins(plugins, own));
-        } catch (IOException unreadable) {
-            throw new ComponentException("cannot read the plug-in directory: " + unreadable, unreadable);
-        }
-        return loaders.stream()
-                .flatMap(loader -> ServiceLoader.load(ObjectStoreProvider.class, loader).stream())
-                .map(ServiceLoader.Provider::get)
+    private static ObjectStoreProvider provider(String scheme, ServiceLookup plugins) {
+        return plugins.find(ObjectStoreProvider.class).stream()
                 .filter(provider -> provider.scheme().equalsIgnoreCase(scheme))
                 .findFirst()
                 .orElseThrow(() -> new ComponentException("no installed plug-in supports archive URLs that start with "

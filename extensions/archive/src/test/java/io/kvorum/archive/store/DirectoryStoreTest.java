@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +17,7 @@ final class DirectoryStoreTest extends ObjectStoreContract {
 
     @Override
     protected ObjectStore newStore() {
-        return ObjectStores.open(home.resolve("new archive").toUri().toString(), Optional.empty());
+        return ObjectStores.open(home.resolve("new archive").toUri().toString());
     }
 
     @Test

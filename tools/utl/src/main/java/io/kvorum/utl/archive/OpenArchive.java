@@ -20,12 +20,10 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.utl.command.Work;
 import io.kvorum.utl.inspect.Lines;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What every archive command starts with. */
 record OpenArchive(Archive archive, Catalogue catalogue, CommandLine line, Invocation invocation) {
@@ -46,10 +44,9 @@ record OpenArchive(Archive archive, Catalogue catalogue, CommandLine line, Invoc
             String location =
                     ObjectStores.isUrl(typed) ? typed : invocation.file(typed).toString();
             ArchiveKey key = line.isGiven(KEY_FILE) ? ArchiveKey.read(invocation.file(line.text(KEY_FILE))) : null;
-            // Configures logging. Otherwise a store's libraries would print debug messages, which may contain
-            // credentials.
-            MemberFiles.ofServer();
-            try (ObjectStore store = ObjectStores.open(location, pluginDirectory(invocation))) {
+            // This also configures logging. The debug messages of a store's libraries may contain credentials.
+            MemberFiles server = MemberFiles.ofServer();
+            try (ObjectStore store = ObjectStores.open(location, server::services)) {
                 Archive archive = new Archive(store, key);
                 Catalogue catalogue = Catalogue.read(archive);
                 if (catalogue.timelines().isEmpty()) {
@@ -61,14 +58,6 @@ record OpenArchive(Archive archive, Catalogue catalogue, CommandLine line, Invoc
                 throw new ComponentException(ArchiveException.describe(failure), failure);
             }
         });
-    }
-
-    private static Optional<Path> pluginDirectory(Invocation invocation) {
-        return Stream.of("KVORUM_PLUGIN_DIR", "ETCD_PLUGIN_DIR")
-                .map(invocation::variable)
-                .filter(directory -> !directory.isEmpty())
-                .findFirst()
-                .map(invocation::file);
     }
 
     /** The whole archive, or only the timeline that {@code --timeline} selects. */

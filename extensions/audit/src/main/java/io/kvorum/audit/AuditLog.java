@@ -1,5 +1,6 @@
 package io.kvorum.audit;
 
+import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -10,11 +11,8 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,20 +59,11 @@ final class AuditLog implements AutoCloseable {
      */
     static AuditLog open(Path path, NodeRuntime runtime) {
         try {
-            FileChannel file = FileChannel.open(
-                    path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), ownerOnly(path));
+            FileChannel file = PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             return new AuditLog(path, file, runtime);
         } catch (IOException failure) {
             throw new ComponentException("cannot write the audit log " + path + " (--audit-log): " + failure, failure);
         }
-    }
-
-    private static FileAttribute<?>[] ownerOnly(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
     }
 
     /** Adds a line, which has its end. Any thread; never blocks for the disk. */

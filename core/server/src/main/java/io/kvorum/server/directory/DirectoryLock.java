@@ -1,5 +1,6 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +57,7 @@ final class DirectoryLock implements AutoCloseable {
         FileChannel channel = null;
         try {
             channel = writes
-                    ? OwnerOnly.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                    ? PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                     : FileChannel.open(file, StandardOpenOption.READ);
             if (channel.tryLock(0, Long.MAX_VALUE, !writes) == null) {
                 throw inUse(directory, holder(file));

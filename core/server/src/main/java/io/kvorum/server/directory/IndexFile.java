@@ -1,6 +1,7 @@
 package io.kvorum.server.directory;
 
 import io.kvorum.formats.DiskSpace;
+import io.kvorum.formats.PrivateFiles;
 import io.kvorum.state.mvcc.CheckpointFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ final class IndexFile implements CheckpointFile {
 
     @Override
     public OutputStream appendToDraft() throws IOException {
-        return new Pieces(OwnerOnly.open(draft, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        return new Pieces(PrivateFiles.open(draft, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
     }
 
     /** The directory is not synced: after a crash either checkpoint will do. */

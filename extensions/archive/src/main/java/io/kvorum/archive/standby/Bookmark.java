@@ -1,14 +1,14 @@
 package io.kvorum.archive.standby;
 
+import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.export.ExportPosition;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,10 +47,10 @@ record Bookmark(String timeline, ExportPosition position) {
                 + position.wallMilliseconds() + "\n";
         Path draft = directory.resolve(FILE + ".draft");
         Files.deleteIfExists(draft);
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (FileChannel file = PrivateFiles.create(draft)) {
+            PrivateFiles.writeFully(file, StandardCharsets.US_ASCII.encode(line));
+            file.force(false);
         }
-        Files.writeString(draft, line, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
         Files.move(draft, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 }

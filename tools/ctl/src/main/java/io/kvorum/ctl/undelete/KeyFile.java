@@ -1,15 +1,16 @@
 package io.kvorum.ctl.undelete;
 
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.formats.PrivateFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,7 @@ public record KeyFile(Path path) {
 
     /** Creates the file, which must not exist. */
     public Writer create() throws IOException {
-        Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        return new Writer(new BufferedOutputStream(Files.newOutputStream(path)));
+        return new Writer(new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.create(path))));
     }
 
     Reader open() throws IOException {

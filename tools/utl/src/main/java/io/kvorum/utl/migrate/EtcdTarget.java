@@ -2,6 +2,7 @@ package io.kvorum.utl.migrate;
 
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.ctl.command.Versions;
+import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
@@ -13,7 +14,6 @@ import io.kvorum.state.backup.FrozenState;
 import io.kvorum.state.cluster.ClusterView;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.etcdfile.EtcdFile;
-import io.kvorum.utl.member.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

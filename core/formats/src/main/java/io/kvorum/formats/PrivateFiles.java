@@ -1,4 +1,4 @@
-package io.kvorum.utl.member;
+package io.kvorum.formats;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +10,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Creates files and directories that only their owner can access. */
+/** Creates files and directories that only their owner can access, if the file system has POSIX permissions. */
 public final class PrivateFiles {
     private PrivateFiles() {}
 
@@ -20,9 +20,14 @@ public final class PrivateFiles {
         }
     }
 
+    /** Opens a new file for writing; fails if it exists. */
     public static FileChannel create(Path file) throws IOException {
-        return FileChannel.open(
-                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode(file, "rw-------"));
+        return open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    }
+
+    /** An existing file keeps its permissions. */
+    public static FileChannel open(Path file, StandardOpenOption... options) throws IOException {
+        return FileChannel.open(file, Set.of(options), mode(file, "rw-------"));
     }
 
     public static void createDirectory(Path directory) throws IOException {

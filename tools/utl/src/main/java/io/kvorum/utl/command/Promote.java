@@ -11,25 +11,19 @@ import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.StoppedMember;
-import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.spi.consensus.AppliedState;
-import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Membership;
-import io.kvorum.spi.storage.KeyRange;
-import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.ReplicatedState;
-import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.utl.member.AllRows;
+import io.kvorum.utl.member.NewHistory;
 import io.kvorum.utl.member.NewMember;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 
 /** {@code promote}: creates a new cluster's member from the data of a stopped standby. */
 public final class Promote implements Action {
@@ -76,22 +70,21 @@ public final class Promote implements Action {
                         "the standby is at revision " + revision + ", not " + expected
                                 + "; start it again and wait until it has caught up, or use --force to give up the missing writes");
             }
-            long bumped = forced ? Math.addExact(revision, FORCED_BUMP) : 0;
+            long bump = forced ? FORCED_BUMP : 0;
+            long bumped = NewHistory.bumped(state, bump);
             MemberIdentity member;
             try (StorageSnapshot rows = standby.storage().snapshot();
                     Progress progress = new Progress(invocation)) {
                 SortedRows all = new Restore.CountedRows(
                         new AllRows(rows, EngineRows.keyspaces()), rows.approximateBytes(), progress);
-                member = files.found(
-                        made.settings(),
-                        new PromotedState(all, bumped, state.keys().finishedCompactRevision()));
+                member = files.found(made.settings(), new PromotedState(all, bump));
             }
             invocation
                     .out()
                     .line("the standby was at revision " + revision + ", last written at "
                             + Instant.ofEpochMilli(state.wallMilliseconds()))
                     .line("created " + made.directory() + " for member " + member.memberId() + " of cluster "
-                            + Long.toHexString(member.clusterId()) + " at revision " + Math.max(revision, bumped));
+                            + Long.toHexString(member.clusterId()) + " at revision " + bumped);
         }
     }
 
@@ -108,13 +101,8 @@ public final class Promote implements Action {
         return state;
     }
 
-    /**
-     * The standby's rows with the new members.
-     *
-     * @param bumped the new revision, up to which the history is compacted; 0 to keep both
-     */
-    private record PromotedState(SortedRows all, long bumped, long finishedCompaction)
-            implements MemberFiles.FirstState {
+    /** The standby's rows with the new members. */
+    private record PromotedState(SortedRows all, long bump) implements MemberFiles.FirstState {
         @Override
         public SortedRows rows(Membership founders) {
             return all;
@@ -122,25 +110,11 @@ public final class Promote implements Action {
 
         @Override
         public void complete(StorageBackend storage, Membership founders) {
-            // The old members' IDs and alarms mean nothing in the new cluster, which may even reuse a removed ID.
             WriteBatch batch = new WriteBatch();
-            try (RowCursor rows = storage.scan(EngineRows.CLUSTER, KeyRange.ALL, false, Integer.MAX_VALUE)) {
-                while (rows.next()) {
-                    if (rows.key().get(0) == EngineRows.REMOVED_MEMBER
-                            || rows.key().get(0) == EngineRows.ALARM) {
-                        batch.delete(EngineRows.CLUSTER, Bytes.wrap(rows.key().toByteArray()));
-                    }
-                }
-            }
-            if (bumped > 0) {
-                MvccStore.writeCompaction(batch, bumped, finishedCompaction);
-            }
+            NewHistory.forgetRemovedMembers(storage, batch);
+            NewHistory.forgetAlarms(storage, batch);
+            NewHistory.begin(ReplicatedState.open(storage), founders, bump, batch);
             storage.apply(batch);
-            // A separate entry, so that no exporter mistakes the new state for the old cluster's last position.
-            ReplicatedState state = ReplicatedState.open(storage);
-            AppliedState last = state.applied();
-            state.apply(List.of(
-                    new CommittedEntry.MembershipChanged(last.index() + 1, last.term() + 1, founders, Bytes.EMPTY)));
         }
     }
 }

@@ -46,10 +46,17 @@ public final class NewHistory {
 
     /** Deletes the IDs of removed members, because the members of a new cluster may have the same IDs. */
     public static void forgetRemovedMembers(StorageBackend storage, WriteBatch batch) {
-        KeyRange removed = new KeyRange(
-                Bytes.wrap(new byte[] {EngineRows.REMOVED_MEMBER}),
-                Bytes.wrap(new byte[] {EngineRows.REMOVED_MEMBER + 1}));
-        try (RowCursor rows = storage.scan(EngineRows.CLUSTER, removed, false, Integer.MAX_VALUE)) {
+        deleteRows(storage, EngineRows.REMOVED_MEMBER, batch);
+    }
+
+    /** Deletes the alarms of the old members. */
+    public static void forgetAlarms(StorageBackend storage, WriteBatch batch) {
+        deleteRows(storage, EngineRows.ALARM, batch);
+    }
+
+    private static void deleteRows(StorageBackend storage, byte kind, WriteBatch batch) {
+        KeyRange range = new KeyRange(Bytes.wrap(new byte[] {kind}), Bytes.wrap(new byte[] {(byte) (kind + 1)}));
+        try (RowCursor rows = storage.scan(EngineRows.CLUSTER, range, false, Integer.MAX_VALUE)) {
             while (rows.next()) {
                 batch.delete(EngineRows.CLUSTER, rows.key());
             }

@@ -19,8 +19,8 @@ import io.kvorum.spi.export.SnapshotReason;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class ArchiveExporter implements Exporter {
     private final Admission admission;
     private final Maintenance maintenance;
     private final Map<ExportPosition, Inventory> candidates = new LinkedHashMap<>();
-    private Catalogue atStart = new Catalogue(List.of());
+    private Catalogue atStart = Catalogue.EMPTY;
 
     /** Outlives the session, because the server forgets a position that is not in its history. */
     private Optional<ExportPosition> acknowledged = Optional.empty();
@@ -76,12 +76,12 @@ final class ArchiveExporter implements Exporter {
     public List<ExportPosition> start(ExportSession started) throws IOException {
         session = started;
         acknowledged = started.acknowledged().or(() -> acknowledged);
-        atStart = Catalogue.read(archive, clusterId);
+        atStart = atStart.reread(archive, clusterId);
         metrics.observe(atStart);
         admit(() -> admission.checkArchive(archive, atStart));
-        List<History> histories = new ArrayList<>(atStart.histories());
-        Collections.reverse(histories);
-        ownHistory(atStart).ifPresent(own -> histories.add(0, own));
+        Deque<History> histories = new ArrayDeque<>();
+        atStart.histories().forEach(histories::addFirst);
+        ownHistory(atStart).ifPresent(histories::addFirst);
         candidates.clear();
         for (History history : histories) {
             Inventory head = history.head();
@@ -166,7 +166,8 @@ final class ArchiveExporter implements Exporter {
     private TimelineWriter startTimeline(ExportSnapshot snapshot) throws IOException {
         boolean wasOpen = open != null;
         stop();
-        Catalogue catalogue = Catalogue.read(archive, clusterId);
+        // The session may be days old, or the previous leader may have written since it started.
+        Catalogue catalogue = atStart.reread(archive, clusterId);
         Optional<History> own = ownHistory(catalogue)
                 .or(() -> acknowledged.isPresent()
                         ? Optional.empty()

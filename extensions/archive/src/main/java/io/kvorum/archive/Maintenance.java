@@ -47,6 +47,7 @@ final class Maintenance {
     private final ReadBack readBack;
     private final AtomicBoolean makingRoom = new AtomicBoolean();
     private long hashRequestedMilliseconds;
+    private Catalogue listed = Catalogue.EMPTY;
 
     interface Task {
         void run() throws IOException;
@@ -80,9 +81,9 @@ final class Maintenance {
     }
 
     Catalogue list(Timeline own) throws IOException {
-        Catalogue catalogue = Catalogue.read(archive, own.clusterId());
-        metrics.observe(catalogue);
-        return catalogue;
+        listed = listed.reread(archive, own.clusterId());
+        metrics.observe(listed);
+        return listed;
     }
 
     /** Runs retention once, although no timeline is open. Any thread. */

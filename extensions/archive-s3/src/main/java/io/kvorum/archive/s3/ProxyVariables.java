@@ -14,6 +14,10 @@ import java.util.regex.Pattern;
 
 /** Selects a proxy from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, which the JDK ignores. */
 record ProxyVariables(Map<String, String> environment) {
+    private static final Pattern PROXY_URL =
+            Pattern.compile("(?i)(?:http://)?([\\w.-]+|\\[[0-9a-f:]+])(?::(\\d{1,5}))?/?");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
+
     /**
      * The proxy for a request; empty if the JDK's system properties decide. A loopback address is never proxied.
      *
@@ -26,8 +30,7 @@ record ProxyVariables(Map<String, String> environment) {
             return Optional.empty();
         }
         // The message omits the value, which may contain a password.
-        Matcher url = Pattern.compile("(?i)(?:http://)?([\\w.-]+|\\[[0-9a-f:]+])(?::(\\d{1,5}))?/?")
-                .matcher(value);
+        Matcher url = PROXY_URL.matcher(value);
         int port = url.matches() ? Integer.parseInt(Objects.requireNonNullElse(url.group(2), "80")) : -1;
         if (port < 1 || port > 65_535) {
             throw new IOException(name + " must have the form http://HOST:PORT, without credentials");
@@ -36,7 +39,7 @@ record ProxyVariables(Map<String, String> environment) {
     }
 
     private boolean isExempt(String host) {
-        return host.matches("localhost|127(\\.\\d+){3}|\\[::1]")
+        return LOOPBACK.matcher(host).matches()
                 || Arrays.stream(variable("NO_PROXY").toLowerCase(Locale.ROOT).split(","))
                         .map(entry -> entry.strip().replaceFirst("^\\*?\\.", ""))
                         .anyMatch(entry -> entry.equals("*") || host.equals(entry) || host.endsWith("." + entry));

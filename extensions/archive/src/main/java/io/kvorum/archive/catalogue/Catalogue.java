@@ -2,6 +2,7 @@ package io.kvorum.archive.catalogue;
 
 import io.kvorum.archive.format.Ancestry;
 import io.kvorum.archive.format.Archive;
+import io.kvorum.archive.format.ArchiveException;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.format.Timeline;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.stream.Collectors;
 
 /** One listing of an archive, grouped into histories. The choice of the current history never depends on a clock. Immutable. */
 public final class Catalogue {
+    public static final Catalogue EMPTY = new Catalogue(List.of());
+
     private final List<Inventory> timelines;
     private final List<History> histories;
 
@@ -29,8 +32,13 @@ public final class Catalogue {
      * @param clusterIds of clusters whose timelines are found even if the archive has no marker at all
      */
     public static Catalogue read(Archive archive, long... clusterIds) throws IOException {
+        return EMPTY.reread(archive, clusterIds);
+    }
+
+    /** Like {@link #read}, but lists only once if this catalogue already has all the problems. A gap remains for days. */
+    public Catalogue reread(Archive archive, long... clusterIds) throws IOException {
         Catalogue first = new Catalogue(archive.inventories(clusterIds));
-        return first.problems().isEmpty() ? first : new Catalogue(archive.inventories(clusterIds));
+        return problems().containsAll(first.problems()) ? first : new Catalogue(archive.inventories(clusterIds));
     }
 
     /** Oldest first. */
@@ -56,6 +64,13 @@ public final class Catalogue {
     /** The last timeline to be created that has a base snapshot. */
     public Optional<Inventory> lastRecoverable() {
         return timelines.stream().filter(Inventory::isRecoverable).reduce((earlier, later) -> later);
+    }
+
+    /** Fails if no timeline has a base snapshot. */
+    public void requireRecoverable() throws ArchiveException {
+        if (lastRecoverable().isEmpty()) {
+            throw new ArchiveException("the archive contains no usable base snapshot; check its URL");
+        }
     }
 
     /** The histories that may be those of a running cluster. There is exactly one, unless the archive is empty or has a problem. */

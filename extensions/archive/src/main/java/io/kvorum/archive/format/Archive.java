@@ -4,12 +4,17 @@ import io.kvorum.archive.format.ArchiveObject.Kind;
 import io.kvorum.archive.store.ObjectStore;
 import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.export.StateHash;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -122,11 +127,43 @@ public record Archive(ObjectStore store, @Nullable ArchiveKey key) {
 
     /** Reads the entries after a position. */
     public LogReader readLog(Timeline timeline, ExportPosition after) {
-        return new LogReader(this, timeline, after);
+        LogReader.Segments stored = new LogReader.Segments() {
+            @Override
+            public List<ArchiveObject> list(long afterIndex) throws IOException {
+                return Archive.this.list(timeline, Kind.LOG, afterIndex);
+            }
+
+            @Override
+            public DataInputStream open(ArchiveObject segment) throws IOException {
+                return Archive.this.open(segment.name());
+            }
+        };
+        return new LogReader(stored, timeline, after);
+    }
+
+    /** Downloads segments that fit into memory together, which is faster in a remote store. */
+    LogReader.Segments fetch(List<ArchiveObject> segments) throws IOException {
+        Iterator<byte[]> downloads = store.getAll(segments.stream().map(ArchiveObject::name).toList()).iterator();
+        Map<ArchiveObject, byte[]> contents = new HashMap<>();
+        segments.forEach(segment -> contents.put(segment, downloads.next()));
+        return new LogReader.Segments() {
+            @Override
+            public List<ArchiveObject> list(long afterIndex) {
+                return segments.stream().filter(segment -> segment.last() > afterIndex).toList();
+            }
+
+            @Override
+            public DataInputStream open(ArchiveObject segment) throws IOException {
+                return decode(segment.name(), new ByteArrayInputStream(Objects.requireNonNull(contents.get(segment))));
+            }
+        };
     }
 
     DataInputStream open(String name) throws IOException {
-        InputStream in = store.get(name);
+        return decode(name, store.get(name));
+    }
+
+    private DataInputStream decode(String name, InputStream in) throws IOException {
         try {
             return new DataInputStream(new FrameInput(name, Envelope.read(name, in, key), in));
         } catch (IOException | RuntimeException failure) {

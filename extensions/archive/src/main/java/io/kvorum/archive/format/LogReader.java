@@ -1,6 +1,5 @@
 package io.kvorum.archive.format;
 
-import io.kvorum.archive.format.ArchiveObject.Kind;
 import io.kvorum.spi.export.ExportPosition;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * listing of the new objects. One thread; blocks.
  */
 public final class LogReader implements AutoCloseable {
-    private final Archive archive;
+    private final Segments segments;
     private final Timeline timeline;
     private final Queue<ArchiveObject> chain = new ArrayDeque<>();
     private ExportPosition position;
@@ -24,8 +23,16 @@ public final class LogReader implements AutoCloseable {
 
     private record OpenSegment(ArchiveObject object, DataInputStream in) {}
 
-    LogReader(Archive archive, Timeline timeline, ExportPosition after) {
-        this.archive = archive;
+    /** Where the segments come from. */
+    interface Segments {
+        /** The segments that end after an index. */
+        List<ArchiveObject> list(long afterIndex) throws IOException;
+
+        DataInputStream open(ArchiveObject segment) throws IOException;
+    }
+
+    LogReader(Segments segments, Timeline timeline, ExportPosition after) {
+        this.segments = segments;
         this.timeline = timeline;
         this.position = after;
     }
@@ -74,7 +81,7 @@ public final class LogReader implements AutoCloseable {
             ArchiveObject object = chain.remove();
             OpenSegment segment;
             try {
-                segment = new OpenSegment(object, archive.open(object.name()));
+                segment = new OpenSegment(object, segments.open(object));
             } catch (NoSuchFileException merged) {
                 if (object.equals(vanished)) {
                     throw new ArchiveException("object " + object.name() + " is listed, but cannot be opened", merged);
@@ -105,7 +112,7 @@ public final class LogReader implements AutoCloseable {
     private boolean list() throws IOException {
         List<ArchiveObject> later = List.of();
         for (int attempt = 0; attempt < 2; attempt++) {
-            later = archive.list(timeline, Kind.LOG, position.index());
+            later = segments.list(position.index());
             chain.addAll(Inventory.chain(later, position.index()));
             if (later.isEmpty() || !chain.isEmpty()) {
                 return !chain.isEmpty();

@@ -68,15 +68,15 @@ public record TimelineWriter(Archive archive, Timeline timeline, RandomGenerator
     public ArchiveObject writeMerged(List<ArchiveObject> chain) throws IOException {
         ArchiveObject first = chain.get(0);
         ArchiveObject last = chain.get(chain.size() - 1);
-        Archive fetched = new Archive(new Prefetched(archive.store(), chain), archive.key());
+        LogReader.Segments fetched = archive.fetch(chain);
         ExportPosition previous;
-        try (DataInputStream in = fetched.open(first.name())) {
+        try (DataInputStream in = fetched.open(first)) {
             previous = ArchivedEntry.readPosition(in);
         }
         String name = name(Kind.LOG, first.first(), last.position());
         put(name, out -> {
             ArchivedEntry.write(previous, out);
-            try (LogReader log = fetched.readLog(timeline, previous)) {
+            try (LogReader log = new LogReader(fetched, timeline, previous)) {
                 while (log.position().index() < last.last()) {
                     ArchivedEntry entry = log.next();
                     if (entry == null) {

@@ -22,9 +22,7 @@ public record Selection(Inventory timeline, Target target, Optional<String> shor
      * @throws ArchiveException if there is no such state, or several histories have one
      */
     public static Selection of(Catalogue catalogue, Target target) throws ArchiveException {
-        if (catalogue.lastRecoverable().isEmpty()) {
-            throw new ArchiveException("the archive contains no usable base snapshot; check its URL");
-        }
+        catalogue.requireRecoverable();
         return switch (target.unit()) {
             case INDEX -> inCurrent(catalogue, target);
             case REVISION -> atRevision(catalogue, target);

@@ -45,6 +45,7 @@ final class Follower implements AutoCloseable {
     private long unsavedBytes;
     private long savedNanoseconds;
     private long savedIndex;
+    private Catalogue catalogue = Catalogue.EMPTY;
 
     Follower(Archive archive, BlockingMachine machine, Path directory, Clock clock) {
         this.archive = archive;
@@ -143,7 +144,7 @@ final class Follower implements AutoCloseable {
     }
 
     private boolean loadNewerBase() throws IOException {
-        Catalogue catalogue = Catalogue.read(archive);
+        catalogue = catalogue.reread(archive);
         History history = currentHistory(catalogue);
         Inventory latest = history.head();
         ArchiveObject base = latest.newestBase();

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Keeps each object in a file with mode 0600, in directories with mode 0700. */
 final class DirectoryStore implements ObjectStore {
@@ -48,25 +49,23 @@ final class DirectoryStore implements ObjectStore {
 
     @Override
     public void put(String name, Content content) throws IOException {
-        write(name, content, () -> {});
+        write(name, content, Optional.empty());
     }
 
     /** If the mount disappears, its empty mount point must not receive a new tree, and a write that raced with that must fail. */
     @Override
     public void putBeside(String anchor, String name, Content content) throws IOException {
-        write(name, content, () -> {
-            if (!Files.exists(root.resolve(anchor))) {
-                throw new IOException(root.resolve(anchor) + " has disappeared; check that the archive is mounted");
-            }
-        });
+        write(name, content, Optional.of(root.resolve(anchor)));
     }
 
-    private interface Check {
-        void run() throws IOException;
+    private static void requireExists(Optional<Path> anchor) throws IOException {
+        if (anchor.isPresent() && !Files.exists(anchor.get())) {
+            throw new IOException(anchor.get() + " has disappeared; check that the archive is mounted");
+        }
     }
 
-    private void write(String name, Content content, Check inPlace) throws IOException {
-        inPlace.run();
+    private void write(String name, Content content, Optional<Path> anchor) throws IOException {
+        requireExists(anchor);
         Path incoming = root.resolve(INCOMING);
         createDirectory(incoming);
         deleteAbandoned(incoming);
@@ -80,11 +79,11 @@ final class DirectoryStore implements ObjectStore {
             }
             Path target = root.resolve(name);
             Path directory = Objects.requireNonNull(target.getParent());
-            inPlace.run();
+            requireExists(anchor);
             createDirectory(directory);
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             sync(directory);
-            inPlace.run();
+            requireExists(anchor);
         } finally {
             Files.deleteIfExists(part);
         }

@@ -26,9 +26,7 @@ final class ArchiveVerify {
 
     static void run(OpenArchive archive) throws IOException {
         Catalogue catalogue = archive.selected();
-        if (catalogue.lastRecoverable().isEmpty()) {
-            throw new ArchiveException("the archive contains no usable base snapshot; check its URL");
-        }
+        catalogue.requireRecoverable();
         ArchiveVerify verify = new ArchiveVerify(archive);
         Workspace.run(archive, state -> {
             for (Inventory timeline : catalogue.timelines()) {

@@ -13,7 +13,6 @@ import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
-import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /** Sends requests to a bucket, with retries. Thread-safe. */
 final class Bucket implements AutoCloseable {
@@ -85,7 +84,7 @@ final class Bucket implements AutoCloseable {
             // They are cached. Resolving them first distinguishes their errors from those of the request.
             credentials.resolveCredentials();
         } catch (RuntimeException unavailable) {
-            throw S3Failure.noCredentials(action);
+            throw S3Failure.noCredentials(action, unavailable);
         }
         try {
             return request.apply(client);
@@ -97,8 +96,6 @@ final class Bucket implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        if (credentials instanceof SdkAutoCloseable closeable) {
-            closeable.close();
-        }
+        CredentialChain.close(credentials);
     }
 }

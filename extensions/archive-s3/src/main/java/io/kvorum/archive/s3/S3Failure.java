@@ -4,6 +4,7 @@ import java.io.IOException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
+import software.amazon.awssdk.core.exception.SdkServiceException;
 
 /**
  * A request that failed after its retries. It keeps neither the SDK's exception nor the server's message, because both can quote request
@@ -20,20 +21,29 @@ final class S3Failure extends IOException {
         this.code = code;
     }
 
-    static S3Failure noCredentials(String action) {
+    static S3Failure noCredentials(String action, RuntimeException failure) {
+        String reasons = failure instanceof CredentialChain.Unavailable
+                ? failure.getMessage()
+                : failure.getClass().getSimpleName();
         return new S3Failure(
                 action,
-                "no credentials could be loaded; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check the AWS"
-                        + " profile or role",
+                "no credentials could be loaded (" + reasons
+                        + "); set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check the AWS profile or role",
                 "");
     }
 
     static S3Failure of(String action, RuntimeException failure) {
         if (failure instanceof AwsServiceException response) {
             String code = code(response);
-            return new S3Failure(action, ("HTTP " + response.statusCode() + " " + code).strip() + remedy(code), code);
+            return new S3Failure(action, status(response) + remedy(code), code);
         }
         return new S3Failure(action, clientReason(failure), "");
+    }
+
+    /** The status and the error code of a response, without its message. */
+    static String status(SdkServiceException response) {
+        String code = response instanceof AwsServiceException detailed ? code(detailed) : "";
+        return ("HTTP " + response.statusCode() + " " + code).strip();
     }
 
     private static String code(AwsServiceException response) {

@@ -3,7 +3,6 @@ package io.kvorum.archive.s3;
 import io.kvorum.archive.store.ObjectStore;
 import io.kvorum.archive.store.ObjectStoreProvider;
 import java.net.URI;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 
 /** Opens {@code s3://bucket/prefix} with credentials from the AWS SDK's default sources. */
 public final class S3StoreProvider implements ObjectStoreProvider {
@@ -20,7 +19,6 @@ public final class S3StoreProvider implements ObjectStoreProvider {
     @Override
     public ObjectStore open(URI url) {
         S3Location location = S3Location.parse(url);
-        return new S3Store(
-                new Bucket(location, DefaultCredentialsProvider.builder().build()), PAGE_OBJECTS);
+        return new S3Store(new Bucket(location, new CredentialChain()), PAGE_OBJECTS);
     }
 }

@@ -74,6 +74,9 @@ final class ArchiveMetrics {
 
     void setRefused(boolean isRefused) {
         refused = isRefused;
+        if (isRefused) {
+            setRestorable(Optional.empty(), false);
+        }
     }
 
     void countFailure() {

@@ -1,7 +1,8 @@
 /** The cluster as this member sees it, and what may be done with it. */
-import {button, element, replace, table} from './dom.js';
+import {button, element, figure, replace, table} from './dom.js';
 import {call, get} from './api.js';
 import {compact, defragment, disarm, moveLeader} from './actions.js';
+import {backupView} from './backup.js';
 import {problem} from './dialog.js';
 import {conditionView, healthView} from './health.js';
 import {parse, quantile, total} from './metrics.js';
@@ -57,13 +58,14 @@ export function clusterPage() {
     const facts = element('div');
     const alarms = element('div');
     const members = element('div');
+    const backup = element('div');
     const plots = element(
         'div.plots',
         {},
         PLOTS.map(([plot]) => plot.node),
     );
     const latencies = element('section', {}, element('h2', {}, 'This member'), plots);
-    const node = element('div.page', {}, element('h1', {}, 'Cluster'), trouble, state, alarms, facts, members, latencies);
+    const node = element('div.page', {}, element('h1', {}, 'Cluster'), trouble, state, alarms, facts, members, backup, latencies);
     let closed = false;
     let last = null;
     let shown = '';
@@ -86,12 +88,18 @@ export function clusterPage() {
             shown = now;
             draw(status, conditions, alarmsIn(status));
         }
+        const leader = others.find(member => member.ID === status.leader);
+        const archive = backupView(last?.series, leader && consolesOf([leader]));
+        if (!archive?.isEqualNode(backup.firstChild)) {
+            replace(backup, archive);
+        }
     }
 
     async function measure() {
         const answer = await get('metrics');
         latencies.hidden = !answer.ok;
         if (!answer.ok) {
+            last = null;
             return;
         }
         const series = parse(await answer.text());
@@ -114,7 +122,7 @@ export function clusterPage() {
             );
             // The last known state would be misleading.
             state.hidden = Boolean(error);
-            [facts, alarms, members, latencies].forEach(part => part.classList.toggle('stale', Boolean(error)));
+            [facts, alarms, members, backup, latencies].forEach(part => part.classList.toggle('stale', Boolean(error)));
         }
     }
 
@@ -243,9 +251,6 @@ export function clusterPage() {
     loop();
     return {node, close: () => (closed = true)};
 }
-
-const figure = (title, value, more, extra) =>
-    element('div', {}, element('dt', {}, title), element('dd', {}, value), extra, element('small', {}, more));
 
 const nameOf = (members, id) => members.find(member => member.ID === id)?.name || `member ${hexId(id ?? 0)}`;
 

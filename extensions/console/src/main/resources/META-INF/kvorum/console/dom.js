@@ -40,6 +40,10 @@ export function replace(node, ...children) {
 
 export const button = (text, click, style = 'plain') => element('button.' + style, {type: 'button', click}, text);
 
+/** An item of a dl.figures. */
+export const figure = (title, value, more, extra) =>
+    element('div', {}, element('dt', {}, title), element('dd', {}, value), extra, element('small', {}, more));
+
 /** A sentence in place of content, with what can be done. */
 export const empty = (title, text, ...actions) =>
     element('div.empty', {}, element('h2', {}, title), text && element('p', {}, text), actions);

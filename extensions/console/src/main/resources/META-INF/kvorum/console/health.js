@@ -56,4 +56,4 @@ function progressView({member, snapshot, entries_behind: behind}) {
     );
 }
 
-const duration = seconds => (seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);
+export const duration = seconds => (seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);

@@ -4,11 +4,13 @@ import io.kvorum.archive.format.Archive;
 import io.kvorum.archive.format.ArchiveObject;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.format.TimelineWriter;
+import io.kvorum.archive.store.ObjectStore;
 import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.runtime.Clock;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +37,9 @@ final class ReadBack {
 
     /** How much faster a new leader reads what the newest state needs, because nothing is known to be restorable until then. */
     private static final int URGENT_SPEEDUP = 8;
+
+    /** A larger segment is streamed. This bounds the memory of a group to that of a merge. */
+    private static final long GROUPED_BYTES_MAX = 4 << 20;
 
     private final Archive archive;
     private final Clock clock;
@@ -83,16 +88,38 @@ final class ReadBack {
                 .forEach(due::add);
         due.removeIf(object -> object.first() > lastIndex);
         boolean changed = false;
+        List<ArchiveObject> small = new ArrayList<>();
         for (ArchiveObject object : due) {
             boolean isNew = object.last() > listedIndex;
             if (isNew || budget > 0) {
                 long cost = Math.max(REQUEST_BYTES, object.bytes()) / (urgent.contains(object) ? URGENT_SPEEDUP : 1);
                 budget -= isNew ? 0 : cost;
-                changed |= check(writer, own, object) == own.isDamaged(object);
+                if (object.isSegment() && object.bytes() <= GROUPED_BYTES_MAX && !own.isDamaged(object)) {
+                    small.add(object);
+                } else {
+                    changed |= check(writer, own, object) == own.isDamaged(object);
+                }
             }
+        }
+        for (int i = 0; i < small.size(); i += ObjectStore.CONCURRENT_REQUESTS) {
+            changed |= !checkGroup(
+                    writer, own, small.subList(i, Math.min(small.size(), i + ObjectStore.CONCURRENT_REQUESTS)));
         }
         listedIndex = lastIndex;
         return changed;
+    }
+
+    /** Returns whether all are intact. One at a time, reads from a distant store would be no faster than the uploads. */
+    private boolean checkGroup(TimelineWriter writer, Inventory own, List<ArchiveObject> segments) throws IOException {
+        if (archive.areIntact(segments)) {
+            segments.forEach(segment -> checked.put(segment.name(), clock.nanoseconds()));
+            return true;
+        }
+        boolean intact = true;
+        for (ArchiveObject segment : segments) {
+            intact &= check(writer, own, segment);
+        }
+        return intact;
     }
 
     private long age(ArchiveObject object) {

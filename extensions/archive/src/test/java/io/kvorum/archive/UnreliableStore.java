@@ -67,7 +67,7 @@ final class UnreliableStore extends MemoryStore {
     @Override
     public List<byte[]> getAll(List<String> names) throws IOException {
         List<byte[]> segments = super.getAll(names);
-        isMerging = true;
+        isMerging = names.size() > CONCURRENT_REQUESTS; // The read-back fetches fewer
         return segments;
     }
 

@@ -1,5 +1,6 @@
 package io.kvorum.archive.s3;
 
+import io.kvorum.archive.store.ObjectStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.concurrent.Future;
 
 /** Overlaps the requests for many small objects. One after another, they would be slower than the leader writes segments. */
 final class ConcurrentRequests {
-    static final int THREADS = 8;
+    static final int THREADS = ObjectStore.CONCURRENT_REQUESTS;
 
     interface Request<T> {
         T send(String name) throws IOException;

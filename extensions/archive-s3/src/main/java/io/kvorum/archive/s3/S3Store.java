@@ -59,6 +59,15 @@ final class S3Store implements ObjectStore {
 
     @Override
     public List<Listed> listPage(String prefix, String after) throws IOException {
+        return list(prefix, after, 1);
+    }
+
+    @Override
+    public List<Listed> list(String prefix, String after) throws IOException {
+        return list(prefix, after, Long.MAX_VALUE);
+    }
+
+    private List<Listed> list(String prefix, String after, long pages) throws IOException {
         ListObjectsV2Request request = ListObjectsV2Request.builder()
                 .bucket(bucket.name())
                 .prefix(bucket.key(prefix))
@@ -72,7 +81,7 @@ final class S3Store implements ObjectStore {
                 prefix,
                 s3 -> s3.listObjectsV2Paginator(request).stream()
                         .filter(page -> !page.contents().isEmpty())
-                        .limit(1)
+                        .limit(pages)
                         .flatMap(page -> page.contents().stream())
                         .map(object -> new Listed(object.key().substring(nameStart), object.size()))
                         .sorted(Comparator.comparing(Listed::name)) // Some servers sort directory by directory

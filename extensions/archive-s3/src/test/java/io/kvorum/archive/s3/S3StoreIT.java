@@ -184,6 +184,16 @@ final class S3StoreIT extends ObjectStoreContract {
         }
     }
 
+    /** At a distance, a request for a further page would always find a new segment. */
+    @Test
+    void aListingEndsWithTheLastPage() throws IOException {
+        for (int i = 0; i <= PAGE_OBJECTS; i++) {
+            proxied.put("a/" + i, out -> out.write(SMALL));
+        }
+        assertThat(proxied.list("a/", "")).hasSize(PAGE_OBJECTS + 1);
+        assertThat(proxy.requests("list-type=2")).hasSize(2);
+    }
+
     @Test
     void wrongCredentialsAreReportedWithoutRetries() {
         for (AwsCredentials wrong : List.of(

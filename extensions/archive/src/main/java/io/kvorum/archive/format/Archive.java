@@ -114,6 +114,21 @@ public record Archive(ObjectStore store, @Nullable ArchiveKey key) {
         }
     }
 
+    /** Whether all of some segments, which fit into memory together, exist and can be read. */
+    public boolean areIntact(List<ArchiveObject> segments) throws IOException {
+        try {
+            LogReader.Segments fetched = fetch(segments);
+            for (ArchiveObject segment : segments) {
+                try (InputStream in = fetched.open(segment)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+            return true;
+        } catch (NoSuchFileException | ArchiveException unreadable) {
+            return false;
+        }
+    }
+
     /** Opens a base snapshot, in the format that members send to each other. Only verified bytes are returned. */
     public InputStream readBase(ArchiveObject base) throws IOException {
         return open(base.name());

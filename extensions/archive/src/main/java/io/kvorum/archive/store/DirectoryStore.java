@@ -135,6 +135,16 @@ final class DirectoryStore implements ObjectStore {
         return found;
     }
 
+    /** The second pass finds a merged segment whose parts were deleted during the first. */
+    @Override
+    public List<Listed> list(String prefix, String after) throws IOException {
+        List<Listed> all = new ArrayList<>(listPage(prefix, after));
+        if (!all.isEmpty()) {
+            all.addAll(listPage(prefix, all.get(all.size() - 1).name()));
+        }
+        return all;
+    }
+
     private void collect(String prefix, String after, List<Listed> found) throws IOException {
         for (Path file : children(root.resolve(prefix))) {
             String name = prefix + file.getFileName();

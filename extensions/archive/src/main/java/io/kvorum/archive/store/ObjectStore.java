@@ -15,6 +15,9 @@ import java.util.List;
  * credentials.
  */
 public interface ObjectStore extends AutoCloseable {
+    /** How many requests of {@link #getAll} and {@link #deleteAll} a remote store overlaps, so that maintenance outruns the uploads. */
+    int CONCURRENT_REQUESTS = 8;
+
     /** Produces an object of any size. */
     @FunctionalInterface
     interface Content {
@@ -70,7 +73,10 @@ public interface ObjectStore extends AutoCloseable {
      */
     List<Listed> listPage(String prefix, String after) throws IOException;
 
-    /** Lists all pages. */
+    /**
+     * Lists all pages. A store whose requests can take as long as the time between two uploads must override this, and stop at the page
+     * that its server calls the last. It would otherwise find a new segment on every page, and never get an empty one.
+     */
     default List<Listed> list(String prefix, String after) throws IOException {
         List<Listed> all = new ArrayList<>();
         List<Listed> page = listPage(prefix, after);

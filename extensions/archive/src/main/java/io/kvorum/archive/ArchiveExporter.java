@@ -44,7 +44,7 @@ final class ArchiveExporter implements Exporter {
     private final ArchiveMetrics metrics;
     private final Admission admission;
     private final Maintenance maintenance;
-    private final Map<ExportPosition, Inventory> candidates = new LinkedHashMap<>();
+    private final Map<ExportPosition, Candidate> candidates = new LinkedHashMap<>();
     private Catalogue atStart = Catalogue.EMPTY;
 
     /** Outlives the session, because the server forgets a position that is not in its history. */
@@ -55,6 +55,15 @@ final class ArchiveExporter implements Exporter {
 
     /** The timeline that this process wrote last, in this or an earlier session. */
     private @Nullable OpenTimeline last;
+
+    /** The timeline that this process started last. */
+    private @Nullable Timeline begun;
+
+    /** Whether the open timeline has an earlier key. It is continued up to the next snapshot, so that the rotation leaves no gap. */
+    private boolean isRotatingKey;
+
+    /** A timeline that a session can continue, and the archive with its key. */
+    private record Candidate(Inventory timeline, Archive archive) {}
 
     ArchiveExporter(Archive archive, Config config, ExporterContext context) {
         this.archive = archive;
@@ -85,15 +94,12 @@ final class ArchiveExporter implements Exporter {
         candidates.clear();
         for (History history : histories) {
             Inventory head = history.head();
-            if (head.isRecoverable() && isWritable(head)) {
-                candidates.putIfAbsent(head.end(), head);
+            if (head.isRecoverable() && head.timeline().clusterId() == clusterId) {
+                archive.withKeyOf(head)
+                        .ifPresent(keyed -> candidates.putIfAbsent(head.end(), new Candidate(head, keyed)));
             }
         }
         return List.copyOf(candidates.keySet());
-    }
-
-    private boolean isWritable(Inventory timeline) throws IOException {
-        return timeline.timeline().clusterId() == clusterId && archive.hasOwnKey(timeline);
     }
 
     private void admit(Maintenance.Task check) throws IOException {
@@ -120,12 +126,13 @@ final class ArchiveExporter implements Exporter {
 
     @Override
     public void resume(ExportPosition position) throws IOException {
-        Inventory timeline = Objects.requireNonNull(candidates.get(position));
+        Candidate candidate = Objects.requireNonNull(candidates.get(position));
+        Inventory timeline = candidate.timeline();
         LOG.info(
                 "continuing timeline {} of the archive at revision {}",
                 timeline.timeline().id(),
                 position.revision());
-        TimelineWriter writer = writerOf(timeline);
+        TimelineWriter writer = writerOf(candidate.archive(), timeline);
         History own = atStart.historyOf(timeline.timeline()).orElseThrow();
         for (History rival : atStart.candidates()) {
             if (!rival.equals(own) && admission.isDeclaredEnded(rival)) {
@@ -133,10 +140,13 @@ final class ArchiveExporter implements Exporter {
             }
         }
         open(writer, position).resume();
+        if (isRotatingKey) {
+            Objects.requireNonNull(session).requestSnapshot();
+        }
     }
 
-    private TimelineWriter writerOf(Inventory timeline) throws IOException {
-        TimelineWriter writer = new TimelineWriter(archive, timeline.timeline(), runtime.secureRandom());
+    private TimelineWriter writerOf(Archive keyed, Inventory timeline) throws IOException {
+        TimelineWriter writer = new TimelineWriter(keyed, timeline.timeline(), runtime.secureRandom());
         if (!timeline.hasMarker()) {
             writer.writeMarker();
         }
@@ -145,7 +155,7 @@ final class ArchiveExporter implements Exporter {
 
     @Override
     public void snapshot(ExportSnapshot snapshot) throws IOException {
-        if (snapshot.reason() == SnapshotReason.REQUESTED) {
+        if (snapshot.reason() == SnapshotReason.REQUESTED && !isRotatingKey) {
             current().store(snapshot);
             return;
         }
@@ -160,6 +170,7 @@ final class ArchiveExporter implements Exporter {
                 "starting timeline {} of the archive at revision {}",
                 writer.timeline().id(),
                 snapshot.position().revision());
+        begun = writer.timeline();
         open(writer, snapshot.position()).begin(snapshot);
     }
 
@@ -182,7 +193,7 @@ final class ArchiveExporter implements Exporter {
 
         Optional<Inventory> unfinished = unfinished(catalogue);
         if (unfinished.isPresent()) {
-            return writerOf(unfinished.get());
+            return writerOf(archive, unfinished.get());
         }
         // If the operator has accepted an old copy of this cluster's archive, the entries it lacks are a gap.
         Optional<History> parent = own.or(() -> catalogue.current().filter(this::mayBeOldCopy))
@@ -216,10 +227,9 @@ final class ArchiveExporter implements Exporter {
 
     /** The newest timeline, if this process has failed to store its first base snapshot. Each retry would otherwise add a timeline. */
     private Optional<Inventory> unfinished(Catalogue catalogue) {
-        OpenTimeline own = last;
         return catalogue.timelines().stream()
                 .reduce((earlier, later) -> later)
-                .filter(newest -> own != null && newest.timeline().equals(own.timeline()) && !newest.isRecoverable());
+                .filter(newest -> newest.timeline().equals(begun) && !newest.isRecoverable());
     }
 
     /** False after a forced new cluster, or if the data directories were replaced with older copies. */
@@ -234,6 +244,7 @@ final class ArchiveExporter implements Exporter {
 
     private OpenTimeline open(TimelineWriter writer, ExportPosition position) {
         metrics.setRefused(false);
+        isRotatingKey = !writer.archive().equals(archive);
         open = new OpenTimeline(writer, position, Objects.requireNonNull(session), runtime, maintenance);
         last = open;
         return open;

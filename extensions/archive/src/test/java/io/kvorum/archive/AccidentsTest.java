@@ -163,6 +163,24 @@ final class AccidentsTest {
         }
     }
 
+    @Test
+    void aRollingKeyRotationUnderLoadLeavesNoGap(@TempDir Path home) throws IOException {
+        List<ArchiveKey> keys = ArchivedCluster.rotatingKeys(home);
+        Archive archive = cluster.archive;
+        for (int election = 0; election < 4; election++) {
+            archive = new Archive(store, keys.get(election % 2));
+            cluster.commit();
+            cluster.new Leader(archive, ArchivedCluster.ID, Map.of()).start().write(3).exporter.stop();
+            assertThat(archive.withKeyOf(cluster.latest())).contains(archive);
+        }
+
+        assertThat(Catalogue.read(archive).problems()).isEmpty();
+        assertThat(archive.timelines()).hasSize(4);
+        for (long revision = 3; revision <= cluster.position().revision(); revision++) {
+            assertThat(ArchivedCluster.restore(archive, Target.revision(revision)).revision()).isEqualTo(revision);
+        }
+    }
+
     private ArchivedCluster writeTwoTimelines() throws IOException {
         cluster.lead(Map.of()).write(1).exporter.stop();
         ArchivedCluster restored = new ArchivedCluster(store, 1000, Duration.ofMinutes(1));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.archive.ArchivedCluster.Leader;
+import io.kvorum.archive.catalogue.Catalogue;
 import io.kvorum.archive.format.Archive;
 import io.kvorum.archive.format.ArchiveKey;
 import io.kvorum.archive.format.Inventory;
@@ -112,6 +113,26 @@ final class ArchiveExporterTest {
         cluster.new Leader(encrypted, ArchivedCluster.ID, Map.of()).start().write(1);
         assertThat(cluster.archive.timelines()).hasSize(2);
         assertThatThrownBy(() -> cluster.restore(Target.LATEST)).hasMessageContaining("is encrypted");
+    }
+
+    @Test
+    void aKeyRotationThatKeepsFailingAddsOnlyOneTimeline(@TempDir Path home) throws IOException {
+        List<ArchiveKey> keys = ArchivedCluster.rotatingKeys(home);
+        cluster.new Leader(new Archive(store, keys.get(0)), ArchivedCluster.ID, Map.of())
+                .start()
+                .write(1)
+                .exporter
+                .stop();
+        Archive rotated = new Archive(store, keys.get(1));
+        Leader leader = cluster.new Leader(rotated, ArchivedCluster.ID, Map.of());
+        for (int attempt = 0; attempt < 4; attempt++) {
+            store.refusesBases = attempt < 3;
+            leader.start().write(3).exporter.stop();
+        }
+
+        assertThat(rotated.timelines()).hasSize(2);
+        assertThat(Catalogue.read(rotated).problems()).isEmpty();
+        assertThat(ArchivedCluster.restore(rotated, Target.LATEST)).isEqualTo(cluster.position());
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.archive.format.Archive;
+import io.kvorum.archive.format.ArchiveKey;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.recovery.Replay;
 import io.kvorum.archive.recovery.ReplayListener;
@@ -40,6 +41,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,7 +132,10 @@ final class ArchivedCluster {
         CommittedEntry entry = new CommittedEntry.Command(index, 1, command);
         state.apply(List.of(entry));
         log.add(new ExportedEntry(
-                new ExportPosition(index, 1, state.keys().currentRevision(), now()), entry, "", List.of()));
+                new ExportPosition(index, 1, state.keys().currentRevision(), state.wallMilliseconds()),
+                entry,
+                "",
+                List.of()));
         return log.get(log.size() - 1);
     }
 
@@ -142,7 +147,20 @@ final class ArchivedCluster {
         return Target.LATEST.select(archive.inventories());
     }
 
+    /** Two key files with the same two keys, in opposite orders. */
+    static List<ArchiveKey> rotatingKeys(Path directory) throws IOException {
+        String one = "1".repeat(64);
+        String other = "2".repeat(64);
+        return List.of(
+                ArchiveKey.read(Files.write(directory.resolve("before"), List.of(one, other))),
+                ArchiveKey.read(Files.write(directory.resolve("after"), List.of(other, one))));
+    }
+
     ExportPosition restore(Target target) throws IOException {
+        return restore(archive, target);
+    }
+
+    static ExportPosition restore(Archive archive, Target target) throws IOException {
         return new Replay(archive, target.select(archive.inventories()), emptyState(), new ReplayListener() {})
                 .restore(target);
     }

@@ -69,10 +69,16 @@ public record Archive(ObjectStore store, @Nullable ArchiveKey key) {
         return sample(timeline).filter(sample -> sample.keyId().isPresent()).isPresent();
     }
 
-    /** Whether a timeline was written with the key that this archive writes with, or like this archive without one. */
-    public boolean hasOwnKey(Inventory timeline) throws IOException {
-        OptionalLong own = key == null ? OptionalLong.empty() : OptionalLong.of(key.id());
-        return sample(timeline).filter(sample -> sample.keyId().equals(own)).isPresent();
+    /** This archive with the current or earlier key that a timeline was written with; empty if it does not have that key. */
+    public Optional<Archive> withKeyOf(Inventory timeline) throws IOException {
+        return sample(timeline).map(Sample::keyId).flatMap(this::withKey);
+    }
+
+    private Optional<Archive> withKey(OptionalLong id) {
+        if (key == null) {
+            return id.isEmpty() ? Optional.of(this) : Optional.empty();
+        }
+        return id.isEmpty() ? Optional.empty() : key.withId(id.getAsLong()).map(used -> new Archive(store, used));
     }
 
     private record Sample(String name, OptionalLong keyId) {}
@@ -158,13 +164,17 @@ public record Archive(ObjectStore store, @Nullable ArchiveKey key) {
 
     /** Downloads segments that fit into memory together, which is faster in a remote store. */
     LogReader.Segments fetch(List<ArchiveObject> segments) throws IOException {
-        Iterator<byte[]> downloads = store.getAll(segments.stream().map(ArchiveObject::name).toList()).iterator();
+        Iterator<byte[]> downloads = store.getAll(
+                        segments.stream().map(ArchiveObject::name).toList())
+                .iterator();
         Map<ArchiveObject, byte[]> contents = new HashMap<>();
         segments.forEach(segment -> contents.put(segment, downloads.next()));
         return new LogReader.Segments() {
             @Override
             public List<ArchiveObject> list(long afterIndex) {
-                return segments.stream().filter(segment -> segment.last() > afterIndex).toList();
+                return segments.stream()
+                        .filter(segment -> segment.last() > afterIndex)
+                        .toList();
             }
 
             @Override

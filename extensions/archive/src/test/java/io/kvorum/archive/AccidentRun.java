@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.archive.ArchivedCluster.Leader;
 import io.kvorum.archive.format.Archive;
+import io.kvorum.archive.format.ArchiveKey;
 import io.kvorum.archive.format.ArchiveObject;
 import io.kvorum.archive.store.MemoryStore;
 import io.kvorum.spi.config.ConfigKey;
@@ -33,6 +34,9 @@ final class AccidentRun {
     private static final int ACCIDENTS = 6;
     private static final Pattern OVERRIDE = Pattern.compile("--archive-accept=(\\S+)");
 
+    private static final List<Duration> SKEWS = List.of(
+            Duration.ofDays(-1), Duration.ofSeconds(-5), Duration.ZERO, Duration.ofSeconds(5), Duration.ofDays(1));
+
     private enum Accident {
         OUTAGE,
         FULL_STORE,
@@ -43,6 +47,8 @@ final class AccidentRun {
         RESTART,
         NEW_LEADER,
         LONG_IDLE_TIME,
+        CLOCK_JUMP,
+        KEY_ROTATION,
         EMPTY_CLUSTER_WITH_THE_SAME_FLAGS,
         RESTORE
     }
@@ -55,19 +61,31 @@ final class AccidentRun {
     private final NavigableSet<Long> deletions = new TreeSet<>();
     private final Set<String> damaged = new TreeSet<>();
     private final List<Accident> accidents = new ArrayList<>();
+    private final List<ArchiveKey> keys;
+    private Archive archive;
     private Map<String, byte[]> copy = Map.of();
     private Leader leader;
     private boolean hasSession;
     private String refusal = "";
 
-    AccidentRun(long seed) {
+    AccidentRun(long seed, List<ArchiveKey> keys) {
+        this.keys = keys;
         random = new Random(new SplittableRandom(seed).nextLong());
+        archive = new Archive(store, random.nextInt(3) == 0 ? keys.get(0) : null);
         settings.put(ArchiveSettings.BASE_INTERVAL, random.nextBoolean() ? "5s" : "24h");
         settings.put(ArchiveSettings.RETENTION, random.nextBoolean() ? "15s" : "24h");
         settings.put(ArchiveSettings.READ_BACK_INTERVAL, random.nextBoolean() ? "4s" : "20s");
         clusters.add(new ArchivedCluster(store));
         record();
         leader = newLeader();
+    }
+
+    Archive archive() {
+        return archive;
+    }
+
+    boolean hadWrongClock() {
+        return accidents.contains(Accident.CLOCK_JUMP);
     }
 
     ArchivedCluster cluster() {
@@ -136,6 +154,15 @@ final class AccidentRun {
                     cluster().dropHistory();
                 }
             }
+            case CLOCK_JUMP -> cluster().runtime.setWallSkew(SKEWS.get(random.nextInt(SKEWS.size())));
+            case KEY_ROTATION -> {
+                stop();
+                commit();
+                if (archive.key() != null) {
+                    archive = new Archive(store, keys.get(1 - keys.indexOf(archive.key())));
+                }
+                leader = newLeader();
+            }
             case LONG_IDLE_TIME -> run(30, false);
             case EMPTY_CLUSTER_WITH_THE_SAME_FLAGS -> startEmptyCluster();
             case RESTORE -> {
@@ -168,7 +195,9 @@ final class AccidentRun {
         if (store.objects.keySet().stream().anyMatch(this::isIntactBase)
                 && store.objects.keySet().stream().noneMatch(name -> name.endsWith(".damaged"))) {
             Map<String, byte[]> before = new TreeMap<>(store.objects);
-            assertThatThrownBy(() -> new ArchivedCluster(store, 0, age()).lead(settings))
+            assertThatThrownBy(
+                            () -> new ArchivedCluster(store, 0, age()).new Leader(archive, ArchivedCluster.ID, settings)
+                                    .start())
                     .isInstanceOf(IOException.class);
             assertThat(store.objects).isEqualTo(before);
         }
@@ -180,7 +209,7 @@ final class AccidentRun {
     }
 
     private Leader newLeader() {
-        return cluster().new Leader(cluster().archive, ArchivedCluster.ID, settings);
+        return cluster().new Leader(archive, ArchivedCluster.ID, settings);
     }
 
     /** Runs until the damage has been found and repaired, and overrides a refusal as an operator would. */
@@ -240,7 +269,7 @@ final class AccidentRun {
         MemoryStore reachable = new MemoryStore();
         reachable.objects.putAll(store.objects);
         try {
-            return new Archive(reachable, null)
+            return new Archive(reachable, archive.key())
                     .findDamage(new ArchiveObject(name, 0, cluster().position(), 0))
                     .isEmpty();
         } catch (IOException failure) {

@@ -10,6 +10,7 @@ import io.kvorum.archive.format.ArchiveKey;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.recovery.Replay;
 import io.kvorum.archive.recovery.ReplayListener;
+import io.kvorum.archive.recovery.Selection;
 import io.kvorum.archive.recovery.Target;
 import io.kvorum.archive.store.MemoryStore;
 import io.kvorum.archive.store.ObjectStores;
@@ -170,14 +171,20 @@ final class AccidentsTest {
         for (int election = 0; election < 4; election++) {
             archive = new Archive(store, keys.get(election % 2));
             cluster.commit();
-            cluster.new Leader(archive, ArchivedCluster.ID, Map.of()).start().write(3).exporter.stop();
+            cluster.new Leader(archive, ArchivedCluster.ID, Map.of())
+                    .start()
+                    .write(3)
+                    .exporter
+                    .stop();
             assertThat(archive.withKeyOf(cluster.latest())).contains(archive);
         }
 
         assertThat(Catalogue.read(archive).problems()).isEmpty();
         assertThat(archive.timelines()).hasSize(4);
         for (long revision = 3; revision <= cluster.position().revision(); revision++) {
-            assertThat(ArchivedCluster.restore(archive, Target.revision(revision)).revision()).isEqualTo(revision);
+            assertThat(ArchivedCluster.restore(archive, Target.revision(revision))
+                            .revision())
+                    .isEqualTo(revision);
         }
     }
 
@@ -203,6 +210,26 @@ final class AccidentsTest {
 
         store.objects.keySet().removeIf(name -> name.contains("/2-"));
         assertThatThrownBy(() -> cluster.restore(Target.LATEST)).hasMessageContaining("which is missing");
+    }
+
+    @Test
+    void aTimeBeforePostdatedEntriesIsAShortfall() throws IOException {
+        Leader leader = cluster.lead(Map.of()).write(3);
+        cluster.runtime.setWallSkew(Duration.ofDays(1));
+        leader.write(1);
+        cluster.runtime.setWallSkew(Duration.ZERO);
+        leader.write(5);
+        Instant now = Instant.ofEpochMilli(cluster.now());
+        Catalogue catalogue = Catalogue.read(cluster.archive);
+
+        assertThat(Selection.of(catalogue, Target.time(now), now).shortfall())
+                .get()
+                .asString()
+                .contains("is in the future");
+        assertThat(Selection.of(catalogue, Target.time(now.minusSeconds(7)), now)
+                        .shortfall())
+                .isEmpty();
+        assertThat(Selection.of(catalogue, Target.LATEST, now).shortfall()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.kvorum.archive.catalogue.Catalogue;
 import io.kvorum.archive.catalogue.Period;
 import io.kvorum.archive.format.Archive;
 import io.kvorum.archive.format.ArchiveException;
+import io.kvorum.archive.format.ArchiveKey;
 import io.kvorum.archive.format.ArchivedEntry;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.recovery.DeletionSearch;
@@ -17,13 +18,17 @@ import io.kvorum.spi.export.ExportedEntry;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.mvcc.key.Change;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Applies random accidents to a cluster and its archive, and then asks for every revision and time. Each restore must be exact, or refused
@@ -36,15 +41,16 @@ final class RandomAccidentsTest {
     private final Set<String> reached = new TreeSet<>();
 
     @Test
-    void everyRestoreIsExactOrRefused() {
+    void everyRestoreIsExactOrRefused(@TempDir Path home) throws IOException {
+        List<ArchiveKey> keys = ArchivedCluster.rotatingKeys(home);
         List<AssertionError> failures = new ArrayList<>();
         for (long seed = BASE_SEED; seed < BASE_SEED + SEEDS; seed++) {
-            AccidentRun run = new AccidentRun(seed);
+            AccidentRun run = new AccidentRun(seed, keys);
             try {
                 run.applyAccidents();
                 new Check(run).run();
                 run.heal();
-                assertThat(run.cluster().restore(Target.LATEST))
+                assertThat(ArchivedCluster.restore(run.archive(), Target.LATEST))
                         .as("the latest state after healing")
                         .isEqualTo(run.cluster().position());
                 new Check(run).run();
@@ -67,7 +73,7 @@ final class RandomAccidentsTest {
 
         Check(AccidentRun run) throws IOException {
             this.run = run;
-            this.archive = run.cluster().archive;
+            this.archive = run.archive();
             this.catalogue = Catalogue.read(archive);
         }
 
@@ -77,7 +83,12 @@ final class RandomAccidentsTest {
             for (ArchivedCluster cluster : run.clusters()) {
                 for (ExportedEntry entry : cluster.log) {
                     checkRevision(entry.position());
-                    checkTime(cluster, entry.position());
+                }
+                // After a clock has gone back, many entries have the same time, which selects the last of them.
+                Map<Long, ExportPosition> byTime = new TreeMap<>();
+                cluster.log.forEach(entry -> byTime.put(entry.position().wallMilliseconds(), entry.position()));
+                for (ExportPosition position : byTime.values()) {
+                    checkTime(cluster, position);
                 }
             }
             restore(Target.LATEST)
@@ -122,8 +133,17 @@ final class RandomAccidentsTest {
                                     .anyMatch(trace -> run.clusterAt(trace).equals(cluster)));
             if (hasTrace && hadBegun) {
                 restore(Target.time(Instant.ofEpochMilli(expected.wallMilliseconds() + 1)))
+                        .filter(position -> !isSuccessorAtTheSameTime(position, expected))
                         .ifPresent(position -> assertThat(position).isEqualTo(expected));
             }
+        }
+
+        /** After a wrong clock, a cluster and its successor can both have a state for one time. An older state is never right. */
+        private boolean isSuccessorAtTheSameTime(ExportPosition restored, ExportPosition expected) {
+            return run.hadWrongClock()
+                    && !run.clusterAt(restored).equals(run.clusterAt(expected))
+                    && restored.revision() > expected.revision()
+                    && restored.wallMilliseconds() <= expected.wallMilliseconds() + 1;
         }
 
         /** Empty if it is refused. */
@@ -157,7 +177,11 @@ final class RandomAccidentsTest {
                             .anyMatch(period -> period.start().revision() <= target.limit()
                                     && target.limit() <= period.end().revision());
             assertThat(isVerified && isPromised).as(message).isFalse();
-            if (message.contains("is damaged")) {
+            if (run.hadWrongClock()
+                    && target.unit() == Target.Unit.MILLISECONDS
+                    && message.contains("is in several timelines")) {
+                assertThat(catalogue.histories()).as(message).hasSizeGreaterThan(1);
+            } else if (message.contains("is damaged")) {
                 assertThat(run.damaged()).as(message).anyMatch(message::contains);
                 reached.add("damaged");
             } else if (message.contains("is not in the archive") || message.contains("contains no usable base")) {

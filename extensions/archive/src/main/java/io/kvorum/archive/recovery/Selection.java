@@ -5,6 +5,10 @@ import io.kvorum.archive.catalogue.History;
 import io.kvorum.archive.catalogue.Positions;
 import io.kvorum.archive.format.ArchiveException;
 import io.kvorum.archive.format.Inventory;
+import io.kvorum.spi.export.ExportPosition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +19,8 @@ import java.util.Optional;
  * @param shortfall why that state is older than the requested one; empty if it is the requested one
  */
 public record Selection(Inventory timeline, Target target, Optional<String> shortfall) {
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
     /**
      * Selects the requested state, or the last one before the gap that contains it. A time after the end of a history selects that end,
      * because an idle cluster writes nothing.
@@ -28,6 +34,28 @@ public record Selection(Inventory timeline, Target target, Optional<String> shor
             case REVISION -> atRevision(catalogue, target);
             case MILLISECONDS -> atTime(catalogue, target);
         };
+    }
+
+    /**
+     * Like {@link #of(Catalogue, Target)}, but it is also a shortfall if the entries that follow a requested time are dated in the future.
+     * Times never decrease, so one clock that was ahead postdates all later entries.
+     */
+    public static Selection of(Catalogue catalogue, Target target, Instant now) throws ArchiveException {
+        Selection selection = of(catalogue, target);
+        if (target.unit() != Target.Unit.MILLISECONDS || selection.shortfall.isPresent()) {
+            return selection;
+        }
+        Optional<String> postdated = catalogue.timelines().stream()
+                .flatMap(Inventory::positions)
+                .filter(position -> !target.includes(position))
+                .min(Comparator.comparingLong(ExportPosition::wallMilliseconds))
+                .filter(next ->
+                        next.wallMilliseconds() > now.plus(CLOCK_TOLERANCE).toEpochMilli())
+                .map(
+                        next -> "changes before " + target + " may be left out, because the archive continues with "
+                                + Positions.describe(next)
+                                + ", which is in the future; check the clocks of the members and of this machine, or use --revision");
+        return new Selection(selection.timeline, selection.target, postdated);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.utl.command.Work;
 import io.kvorum.utl.inspect.Lines;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -79,7 +80,7 @@ record OpenArchive(Archive archive, Catalogue catalogue, CommandLine line, Invoc
 
     /** Selects the state for a target. One that is older than requested needs the user's consent. */
     Selection select(Target target) throws ArchiveException {
-        Selection selection = Selection.of(selected(), target);
+        Selection selection = Selection.of(selected(), target, Instant.now());
         accept(selection.shortfall());
         return selection;
     }

@@ -150,6 +150,18 @@ class ExportsTest {
     }
 
     @Test
+    void aBusyLeaderRetainsOnlyWhatIsNotAcknowledged() {
+        start();
+        for (int i = 0; i < 20; i++) {
+            keys.put("key", "x".repeat(1_000));
+            assertThat(world.node(1).runtime().metrics().gauge("kvorum_export_history_bytes"))
+                    .as("one put")
+                    .isBetween(2_000.0, 3_000.0);
+            world.run(Duration.ofMillis(50));
+        }
+    }
+
+    @Test
     void anIdleClusterWritesNothingAndReleasesItsHistory() {
         start();
         int before = world.log.entries.size();

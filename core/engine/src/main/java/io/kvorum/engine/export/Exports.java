@@ -125,6 +125,16 @@ public final class Exports implements Component {
             driver.onAppended(appendedBytes);
         }
         appendedBytes = 0;
+        release(); // Entries that waited for the next tick would survive a young collection, which copies them.
+    }
+
+    private void release() {
+        long index = history.end().index();
+        for (ExporterDriver driver : drivers) {
+            index = Math.min(index, driver.releasableIndex());
+        }
+        history.release(index);
+        historyBytes = history.bytes();
     }
 
     @Override
@@ -151,11 +161,7 @@ public final class Exports implements Component {
     private void tick() {
         announce();
         save();
-        history.release(drivers.stream()
-                .mapToLong(ExporterDriver::releasableIndex)
-                .min()
-                .orElse(0));
-        historyBytes = history.bytes();
+        release();
         drivers.forEach(ExporterDriver::updateMeters);
         runtime.schedule(lane, TICK, this::tick);
     }

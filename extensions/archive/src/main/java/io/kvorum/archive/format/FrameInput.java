@@ -10,11 +10,12 @@ import net.jpountz.lz4.LZ4Factory;
 /** Reads the content of an object. Each frame is verified before any of its bytes are returned. */
 final class FrameInput extends InputStream {
     private static final int BODY_BYTES_MAX = 2 * Envelope.FRAME_BYTES;
+    private static final int LZ4_RATIO_MAX = 255;
 
     private final String name;
     private final Envelope envelope;
     private final InputStream in;
-    private final byte[] content = new byte[Envelope.FRAME_BYTES];
+    private byte[] content = new byte[0];
     private int position;
     private int length;
     private long frame;
@@ -68,6 +69,10 @@ final class FrameInput extends InputStream {
             throw ArchiveException.damaged(name, "extra bytes follow its last frame");
         }
         byte[] compressed = envelope.crypt(Cipher.DECRYPT_MODE, frame, isLast, body);
+        int capacity = Math.min(Envelope.FRAME_BYTES, LZ4_RATIO_MAX * compressed.length);
+        if (content.length < capacity) {
+            content = new byte[capacity];
+        }
         try {
             length = LZ4Factory.safeInstance().safeDecompressor().decompress(compressed, content);
         } catch (LZ4Exception | IndexOutOfBoundsException invalid) {

@@ -50,7 +50,6 @@ nav:
       - upgrades.md
       - recovery.md
       - archive.md
-      - archive-s3.md
       - standby.md
       - undelete.md
       - kvorumutl.md

@@ -10,6 +10,7 @@ import io.kvorum.archive.format.ArchiveKey;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.recovery.Replay;
 import io.kvorum.archive.recovery.ReplayListener;
+import io.kvorum.archive.recovery.Selection;
 import io.kvorum.archive.recovery.Target;
 import io.kvorum.archive.store.MemoryStore;
 import io.kvorum.archive.store.ObjectStores;
@@ -163,6 +164,30 @@ final class AccidentsTest {
         }
     }
 
+    @Test
+    void aRollingKeyRotationUnderLoadLeavesNoGap(@TempDir Path home) throws IOException {
+        List<ArchiveKey> keys = ArchivedCluster.rotatingKeys(home);
+        Archive archive = cluster.archive;
+        for (int election = 0; election < 4; election++) {
+            archive = new Archive(store, keys.get(election % 2));
+            cluster.commit();
+            cluster.new Leader(archive, ArchivedCluster.ID, Map.of())
+                    .start()
+                    .write(3)
+                    .exporter
+                    .stop();
+            assertThat(archive.withKeyOf(cluster.latest())).contains(archive);
+        }
+
+        assertThat(Catalogue.read(archive).problems()).isEmpty();
+        assertThat(archive.timelines()).hasSize(4);
+        for (long revision = 3; revision <= cluster.position().revision(); revision++) {
+            assertThat(ArchivedCluster.restore(archive, Target.revision(revision))
+                            .revision())
+                    .isEqualTo(revision);
+        }
+    }
+
     private ArchivedCluster writeTwoTimelines() throws IOException {
         cluster.lead(Map.of()).write(1).exporter.stop();
         ArchivedCluster restored = new ArchivedCluster(store, 1000, Duration.ofMinutes(1));
@@ -188,6 +213,26 @@ final class AccidentsTest {
     }
 
     @Test
+    void aTimeBeforePostdatedEntriesIsAShortfall() throws IOException {
+        Leader leader = cluster.lead(Map.of()).write(3);
+        cluster.runtime.setWallSkew(Duration.ofDays(1));
+        leader.write(1);
+        cluster.runtime.setWallSkew(Duration.ZERO);
+        leader.write(5);
+        Instant now = Instant.ofEpochMilli(cluster.now());
+        Catalogue catalogue = Catalogue.read(cluster.archive);
+
+        assertThat(Selection.of(catalogue, Target.time(now), now).shortfall())
+                .get()
+                .asString()
+                .contains("is in the future");
+        assertThat(Selection.of(catalogue, Target.time(now.minusSeconds(7)), now)
+                        .shortfall())
+                .isEmpty();
+        assertThat(Selection.of(catalogue, Target.LATEST, now).shortfall()).isEmpty();
+    }
+
+    @Test
     void aTimeInAGapIsRefused() throws IOException {
         cluster.lead(Map.of()).write(3).exporter.stop();
         cluster.simulation.runFor(Duration.ofSeconds(10));
@@ -207,7 +252,7 @@ final class AccidentsTest {
     @Test
     void nothingIsWrittenWhileTheMountIsGone(@TempDir Path home) throws IOException {
         Path mount = home.resolve("mount");
-        Archive archive = new Archive(ObjectStores.open(mount.toString(), Optional.empty()), null);
+        Archive archive = new Archive(ObjectStores.open(mount.toString()), null);
         Leader leader = cluster.new Leader(archive, ArchivedCluster.ID, Map.of())
                 .start()
                 .write(3);

@@ -4,12 +4,17 @@ import io.kvorum.archive.format.ArchiveObject.Kind;
 import io.kvorum.archive.store.ObjectStore;
 import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.export.StateHash;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -64,10 +69,16 @@ public record Archive(ObjectStore store, @Nullable ArchiveKey key) {
         return sample(timeline).filter(sample -> sample.keyId().isPresent()).isPresent();
     }
 
-    /** Whether a timeline was written with the key that this archive writes with, or like this archive without one. */
-    public boolean hasOwnKey(Inventory timeline) throws IOException {
-        OptionalLong own = key == null ? OptionalLong.empty() : OptionalLong.of(key.id());
-        return sample(timeline).filter(sample -> sample.keyId().equals(own)).isPresent();
+    /** This archive with the current or earlier key that a timeline was written with; empty if it does not have that key. */
+    public Optional<Archive> withKeyOf(Inventory timeline) throws IOException {
+        return sample(timeline).map(Sample::keyId).flatMap(this::withKey);
+    }
+
+    private Optional<Archive> withKey(OptionalLong id) {
+        if (key == null) {
+            return id.isEmpty() ? Optional.of(this) : Optional.empty();
+        }
+        return id.isEmpty() ? Optional.empty() : key.withId(id.getAsLong()).map(used -> new Archive(store, used));
     }
 
     private record Sample(String name, OptionalLong keyId) {}
@@ -109,6 +120,21 @@ public record Archive(ObjectStore store, @Nullable ArchiveKey key) {
         }
     }
 
+    /** Whether all of some segments, which fit into memory together, exist and can be read. */
+    public boolean areIntact(List<ArchiveObject> segments) throws IOException {
+        try {
+            LogReader.Segments fetched = fetch(segments);
+            for (ArchiveObject segment : segments) {
+                try (InputStream in = fetched.open(segment)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+            return true;
+        } catch (NoSuchFileException | ArchiveException unreadable) {
+            return false;
+        }
+    }
+
     /** Opens a base snapshot, in the format that members send to each other. Only verified bytes are returned. */
     public InputStream readBase(ArchiveObject base) throws IOException {
         return open(base.name());
@@ -122,11 +148,47 @@ public record Archive(ObjectStore store, @Nullable ArchiveKey key) {
 
     /** Reads the entries after a position. */
     public LogReader readLog(Timeline timeline, ExportPosition after) {
-        return new LogReader(this, timeline, after);
+        LogReader.Segments stored = new LogReader.Segments() {
+            @Override
+            public List<ArchiveObject> list(long afterIndex) throws IOException {
+                return Archive.this.list(timeline, Kind.LOG, afterIndex);
+            }
+
+            @Override
+            public DataInputStream open(ArchiveObject segment) throws IOException {
+                return Archive.this.open(segment.name());
+            }
+        };
+        return new LogReader(stored, timeline, after);
+    }
+
+    /** Downloads segments that fit into memory together, which is faster in a remote store. */
+    LogReader.Segments fetch(List<ArchiveObject> segments) throws IOException {
+        Iterator<byte[]> downloads = store.getAll(
+                        segments.stream().map(ArchiveObject::name).toList())
+                .iterator();
+        Map<ArchiveObject, byte[]> contents = new HashMap<>();
+        segments.forEach(segment -> contents.put(segment, downloads.next()));
+        return new LogReader.Segments() {
+            @Override
+            public List<ArchiveObject> list(long afterIndex) {
+                return segments.stream()
+                        .filter(segment -> segment.last() > afterIndex)
+                        .toList();
+            }
+
+            @Override
+            public DataInputStream open(ArchiveObject segment) throws IOException {
+                return decode(segment.name(), new ByteArrayInputStream(Objects.requireNonNull(contents.get(segment))));
+            }
+        };
     }
 
     DataInputStream open(String name) throws IOException {
-        InputStream in = store.get(name);
+        return decode(name, store.get(name));
+    }
+
+    private DataInputStream decode(String name, InputStream in) throws IOException {
         try {
             return new DataInputStream(new FrameInput(name, Envelope.read(name, in, key), in));
         } catch (IOException | RuntimeException failure) {

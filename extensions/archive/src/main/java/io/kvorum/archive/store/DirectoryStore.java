@@ -1,5 +1,6 @@
 package io.kvorum.archive.store;
 
+import io.kvorum.formats.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,13 +17,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Keeps each object in a file with mode 0600, in directories with mode 0700. */
 final class DirectoryStore implements ObjectStore {
@@ -48,25 +49,23 @@ final class DirectoryStore implements ObjectStore {
 
     @Override
     public void put(String name, Content content) throws IOException {
-        write(name, content, () -> {});
+        write(name, content, Optional.empty());
     }
 
     /** If the mount disappears, its empty mount point must not receive a new tree, and a write that raced with that must fail. */
     @Override
     public void putBeside(String anchor, String name, Content content) throws IOException {
-        write(name, content, () -> {
-            if (!Files.exists(root.resolve(anchor))) {
-                throw new IOException(root.resolve(anchor) + " has disappeared; check that the archive is mounted");
-            }
-        });
+        write(name, content, Optional.of(root.resolve(anchor)));
     }
 
-    private interface Check {
-        void run() throws IOException;
+    private static void requireExists(Optional<Path> anchor) throws IOException {
+        if (anchor.isPresent() && !Files.exists(anchor.get())) {
+            throw new IOException(anchor.get() + " has disappeared; check that the archive is mounted");
+        }
     }
 
-    private void write(String name, Content content, Check inPlace) throws IOException {
-        inPlace.run();
+    private void write(String name, Content content, Optional<Path> anchor) throws IOException {
+        requireExists(anchor);
         Path incoming = root.resolve(INCOMING);
         createDirectory(incoming);
         deleteAbandoned(incoming);
@@ -80,11 +79,11 @@ final class DirectoryStore implements ObjectStore {
             }
             Path target = root.resolve(name);
             Path directory = Objects.requireNonNull(target.getParent());
-            inPlace.run();
+            requireExists(anchor);
             createDirectory(directory);
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             sync(directory);
-            inPlace.run();
+            requireExists(anchor);
         } finally {
             Files.deleteIfExists(part);
         }
@@ -106,12 +105,7 @@ final class DirectoryStore implements ObjectStore {
             return;
         }
         createDirectory(parent);
-        if (isPosix(directory)) {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } else {
-            Files.createDirectories(directory);
-        }
+        PrivateFiles.createDirectory(directory);
         sync(parent);
     }
 
@@ -139,6 +133,16 @@ final class DirectoryStore implements ObjectStore {
         collect(prefix, after, found);
         found.sort(Comparator.comparing(Listed::name));
         return found;
+    }
+
+    /** The second pass finds a merged segment whose parts were deleted during the first. */
+    @Override
+    public List<Listed> list(String prefix, String after) throws IOException {
+        List<Listed> all = new ArrayList<>(listPage(prefix, after));
+        if (!all.isEmpty()) {
+            all.addAll(listPage(prefix, all.get(all.size() - 1).name()));
+        }
+        return all;
     }
 
     private void collect(String prefix, String after, List<Listed> found) throws IOException {

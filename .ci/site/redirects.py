@@ -6,7 +6,7 @@ from pathlib import Path
 # Former address: current address. Both are in the site's top folder.
 MOVED = {
     "archive-s3.html": "archive.html#s3",
-    "kubernetes-benchmark.html": "benchmarks.html#kubernetes-workload",
+    "kubernetes-benchmark.html": "benchmarks.html#running-the-kubernetes-benchmark",
     "languages.html": "http.html#other-languages",
     "recovery.html#founding-a-cluster": "cluster.html#founding-a-cluster",
 }

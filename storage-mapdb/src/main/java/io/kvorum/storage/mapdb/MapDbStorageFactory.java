@@ -35,7 +35,7 @@ final class MapDbStorageFactory implements StorageFactory {
 
     @Override
     public StorageBackend create(Config config, StorageContext context) {
-        return open(files, config, context, false);
+        return open(files.pinnedTo(context.directory()), config, context, false);
     }
 
     @Override

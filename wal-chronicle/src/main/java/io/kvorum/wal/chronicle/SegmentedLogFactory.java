@@ -65,6 +65,7 @@ abstract class SegmentedLogFactory implements WalFactory {
         }
         boolean syncs = !config.get(NO_SYNCS);
         boolean preallocates = config.get(PREALLOCATE);
-        return new SegmentedLogOpener(context, sizes, syncs && preallocates ? files : files(syncs, preallocates));
+        SegmentFiles used = syncs && preallocates ? files : files(syncs, preallocates);
+        return new SegmentedLogOpener(context, sizes, used.pinnedTo(context.directory()));
     }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.formats.DirectoryKeys;
 import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
@@ -169,6 +170,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Keeps an identity durably; returns when it would survive a power loss. */
     public synchronized void write(NodeIdentity newIdentity) {
+        requireInPlace();
         try {
             if (identity.isEmpty()) {
                 former.writeNotice();
@@ -217,6 +219,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Deletes the file, so that the next start finds no identity. This process keeps using it. */
     public void deleteIdentityFile() {
+        requireInPlace();
         delete(places.identity());
     }
 
@@ -267,6 +270,15 @@ public final class DataDirectory implements AutoCloseable {
     /** Whether the directory that was opened, or that of its log, is no longer at its path. Any thread. */
     public boolean isReplaced() {
         return keys.haveChanged();
+    }
+
+    /** @throws ComponentException if the directory {@link #isReplaced} */
+    public void requireInPlace() {
+        try {
+            keys.requireUnchanged();
+        } catch (IOException replaced) {
+            throw new ComponentException(replaced.getMessage(), replaced);
+        }
     }
 
     /** Changes with the volume, the identity, the mark of lost data, and the set of files in the log and the storage. */
@@ -388,13 +400,13 @@ public final class DataDirectory implements AutoCloseable {
     /** Where the checkpoints of the key index are. */
     public CheckpointFiles checkpoint() {
         return new CheckpointFiles(
-                new IndexFile(places.index(), CHECKPOINT_RESERVE_BYTES),
-                new IndexFile(places.indexChanges(), CHECKPOINT_RESERVE_BYTES));
+                new IndexFile(places.index(), CHECKPOINT_RESERVE_BYTES, keys),
+                new IndexFile(places.indexChanges(), CHECKPOINT_RESERVE_BYTES, keys));
     }
 
     /** Where the positions that exporters have acknowledged are saved. */
     public CheckpointFile exportPositions() {
-        return new IndexFile(places.exportPositions(), 0);
+        return new IndexFile(places.exportPositions(), 0, keys);
     }
 
     /** The directory itself. */

@@ -1,5 +1,6 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.formats.DirectoryKeys;
 import io.kvorum.formats.DiskSpace;
 import io.kvorum.formats.PrivateFiles;
 import io.kvorum.state.mvcc.CheckpointFile;
@@ -21,9 +22,11 @@ final class IndexFile implements CheckpointFile {
     private final Path file;
     private final Path draft;
     private final long reserveBytes;
+    private final DirectoryKeys location;
 
     /** @param reserveBytes of the disk are left to log and storage, which cannot do without */
-    IndexFile(Path file, long reserveBytes) {
+    IndexFile(Path file, long reserveBytes, DirectoryKeys location) {
+        this.location = location;
         this.file = file;
         this.draft = file.resolveSibling(file.getFileName() + ".draft");
         this.reserveBytes = reserveBytes;
@@ -41,22 +44,26 @@ final class IndexFile implements CheckpointFile {
 
     @Override
     public OutputStream appendToDraft() throws IOException {
+        location.requireUnchanged();
         return new Pieces(PrivateFiles.open(draft, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
     }
 
     /** The directory is not synced: after a crash either checkpoint will do. */
     @Override
     public void commitDraft() throws IOException {
+        location.requireUnchanged();
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     @Override
     public void deleteDraft() throws IOException {
+        location.requireUnchanged();
         Files.deleteIfExists(draft);
     }
 
     @Override
     public void delete() throws IOException {
+        location.requireUnchanged();
         Files.deleteIfExists(file);
     }
 

@@ -49,6 +49,8 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                 Optional.of(peers).filter(used -> usesPeers()),
                 birth.identity().stage() != Stage.BEGUN,
                 this::noteFirstPromise);
+        // After a mount during startup, the identity, the storage and the log could be on different volumes.
+        directory.requireInPlace();
         return part.call(() -> factory().create(configuration.of(part), context));
     }
 

@@ -274,4 +274,16 @@ final class DataDirectoryTest {
             assertThat(data.of("storage")).isEqualTo(data.root().resolve("member/storage"));
         }
     }
+
+    @Test
+    void nothingIsWrittenToAVolumeThatWasMountedLater() throws IOException {
+        try (DataDirectory data = open()) {
+            Files.move(data.root(), parent.resolve("hidden"));
+            Path other = Files.createDirectories(data.root().resolve("member"));
+
+            assertThatThrownBy(() -> data.write(IDENTITY)).hasMessageContaining("was replaced");
+            assertThatThrownBy(data.exportPositions()::appendToDraft).hasMessageContaining("was replaced");
+            assertThat(other).isEmptyDirectory();
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.kvorum.server.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.formats.DirectoryKeys;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ class IndexFileTest {
     @Test
     void aDraftCountsOnceItIsCommitted() throws IOException {
         Path path = directory.resolve("index");
-        IndexFile file = new IndexFile(path, 0);
+        IndexFile file = new IndexFile(path, 0, DirectoryKeys.NONE);
         append(file, 1);
         append(file, 2);
         assertThat(file.size()).isZero();
@@ -32,7 +33,7 @@ class IndexFileTest {
 
     @Test
     void theLastSpaceOfTheDiskIsLeftToOthers() {
-        IndexFile file = new IndexFile(directory.resolve("index"), Long.MAX_VALUE);
+        IndexFile file = new IndexFile(directory.resolve("index"), Long.MAX_VALUE, DirectoryKeys.NONE);
 
         assertThatThrownBy(() -> append(file, 1))
                 .isInstanceOf(IOException.class)

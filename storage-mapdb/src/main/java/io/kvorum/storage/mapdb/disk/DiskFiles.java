@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb.disk;
 
+import io.kvorum.formats.DirectoryKeys;
 import io.kvorum.formats.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,8 +24,24 @@ public final class DiskFiles implements StoreFiles {
     private final boolean posix =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
+    private final DirectoryKeys location;
+
+    public DiskFiles() {
+        this(DirectoryKeys.NONE);
+    }
+
+    private DiskFiles(DirectoryKeys location) {
+        this.location = location;
+    }
+
+    @Override
+    public StoreFiles pinnedTo(Path directory) {
+        return new DiskFiles(DirectoryKeys.ofExisting(directory));
+    }
+
     @Override
     public void createDirectory(Path directory) throws IOException {
+        location.requireUnchanged();
         try {
             Files.createDirectories(directory, mode("rwx------"));
         } catch (IOException failed) {
@@ -34,6 +51,7 @@ public final class DiskFiles implements StoreFiles {
 
     @Override
     public StoreFile open(Path file) throws IOException {
+        location.requireUnchanged();
         Path directory = file.toAbsolutePath().getParent();
         try {
             return new DiskFile(FileChannel.open(file, OPTIONS, mode("rw-------")), directory);
@@ -54,6 +72,7 @@ public final class DiskFiles implements StoreFiles {
 
     @Override
     public StoreReader reader(Path file) throws IOException {
+        location.requireUnchanged();
         return new StoreReader(file);
     }
 
@@ -71,11 +90,13 @@ public final class DiskFiles implements StoreFiles {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
+        location.requireUnchanged();
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public void delete(Path path) throws IOException {
+        location.requireUnchanged();
         if (Files.isDirectory(path)) {
             for (String name : list(path)) {
                 Files.deleteIfExists(path.resolve(name));

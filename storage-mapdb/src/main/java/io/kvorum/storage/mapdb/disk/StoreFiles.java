@@ -33,4 +33,9 @@ public interface StoreFiles {
     default long usableBytes(Path directory) {
         return Long.MAX_VALUE;
     }
+
+    /** The same, but it opens and changes no file once {@code directory} is no longer the one that is at this path now. */
+    default StoreFiles pinnedTo(Path directory) {
+        return this;
+    }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.wal.chronicle.file;
 
+import io.kvorum.formats.DirectoryKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -35,6 +36,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
 
     private final boolean syncs;
     private final Writing writing;
+    private final DirectoryKeys location;
 
     public OperatingSystemFiles() {
         this(true, Writing.MAPPED);
@@ -46,8 +48,18 @@ public final class OperatingSystemFiles implements SegmentFiles {
      * @param writing how records get into segments; unless it is {@link Writing#EACH} these must have their space by {@link #allocate}
      */
     public OperatingSystemFiles(boolean syncs, Writing writing) {
+        this(syncs, writing, DirectoryKeys.NONE);
+    }
+
+    private OperatingSystemFiles(boolean syncs, Writing writing, DirectoryKeys location) {
         this.syncs = syncs;
         this.writing = writing;
+        this.location = location;
+    }
+
+    @Override
+    public SegmentFiles pinnedTo(Path directory) {
+        return new OperatingSystemFiles(syncs, writing, DirectoryKeys.ofExisting(directory));
     }
 
     private void force(FileChannel channel, boolean withMetadata) throws IOException {
@@ -58,6 +70,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
 
     @Override
     public void createDirectory(Path directory) throws IOException {
+        location.requireUnchanged();
         Files.createDirectories(directory, ownerOnly(directory, OWNER_DIRECTORY));
     }
 
@@ -75,6 +88,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
 
     @Override
     public void create(Path file) throws IOException {
+        location.requireUnchanged();
         FileChannel.open(
                         file,
                         Set.<OpenOption>of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -84,6 +98,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
 
     @Override
     public void allocate(Path file, long used, long bytes) throws IOException {
+        location.requireUnchanged();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             allocate(channel, used, bytes);
         }
@@ -114,6 +129,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
 
     @Override
     public void replace(Path file, byte[] content) throws IOException {
+        location.requireUnchanged();
         Path draft = file.resolveSibling(file.getFileName() + ".tmp");
         Files.deleteIfExists(draft);
         create(draft);
@@ -130,6 +146,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
 
     @Override
     public SegmentFile open(Path file) throws IOException {
+        location.requireUnchanged();
         return new ChannelFile(FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE), this);
     }
 
@@ -138,6 +155,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
         boolean inPlace = writing != Writing.EACH && FileSystemKind.writesInPlace(segmentDirectory);
         if (inPlace && writing == Writing.MAPPED) {
             requireSpaceToMap(segmentDirectory);
+            location.requireUnchanged();
             return new ChronicleAppender(this, segmentDirectory, segmentBytes);
         }
         Path file = SegmentLayout.file(segmentDirectory);
@@ -181,6 +199,7 @@ public final class OperatingSystemFiles implements SegmentFiles {
 
     @Override
     public void delete(Path segmentDirectory) throws IOException {
+        location.requireUnchanged();
         if (!Files.isDirectory(segmentDirectory)) {
             return;
         }

@@ -59,4 +59,9 @@ public interface SegmentFiles {
 
     /** Bytes that may still be allocated. */
     long usableBytes(Path directory) throws IOException;
+
+    /** The same, but it opens and changes no file once {@code directory} is no longer the one that is at this path now. */
+    default SegmentFiles pinnedTo(Path directory) {
+        return this;
+    }
 }

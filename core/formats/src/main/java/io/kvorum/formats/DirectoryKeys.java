@@ -1,4 +1,4 @@
-package io.kvorum.server.directory;
+package io.kvorum.formats;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,20 +9,30 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The device and inode numbers that some directories had at one moment. A mount, a move or a deletion changes them. */
-record DirectoryKeys(Map<Path, String> keys) {
+public record DirectoryKeys(Map<Path, String> keys) {
+    public static final DirectoryKeys NONE = new DirectoryKeys(Map.of());
 
-    static DirectoryKeys of(Path directory) throws IOException {
-        return new DirectoryKeys(Map.of()).and(directory);
+    public static DirectoryKeys of(Path directory) throws IOException {
+        return NONE.and(directory);
     }
 
-    DirectoryKeys and(Path directory) throws IOException {
+    /** {@link #NONE} if the directory does not exist yet, or cannot be read. */
+    public static DirectoryKeys ofExisting(Path directory) {
+        try {
+            return Files.exists(directory) ? of(directory) : NONE;
+        } catch (IOException unknown) {
+            return NONE;
+        }
+    }
+
+    public DirectoryKeys and(Path directory) throws IOException {
         Map<Path, String> more = new LinkedHashMap<>(keys);
         more.put(directory, keyOf(directory));
         return new DirectoryKeys(more);
     }
 
     /** Empty if there is no such file. */
-    static String keyOf(Path path) throws IOException {
+    public static String keyOf(Path path) throws IOException {
         try {
             return String.valueOf(
                     Files.readAttributes(path, BasicFileAttributes.class).fileKey());
@@ -32,7 +42,7 @@ record DirectoryKeys(Map<Path, String> keys) {
     }
 
     /** An I/O error proves nothing; the log or the storage reports a failing disk. */
-    boolean haveChanged() {
+    public boolean haveChanged() {
         try {
             for (Map.Entry<Path, String> known : keys.entrySet()) {
                 if (!keyOf(known.getKey()).equals(known.getValue())) {
@@ -42,6 +52,14 @@ record DirectoryKeys(Map<Path, String> keys) {
             return false;
         } catch (IOException unknown) {
             return false;
+        }
+    }
+
+    /** Call it before opening, renaming or deleting a file by its path, which may now lead into another volume's data. */
+    public void requireUnchanged() throws IOException {
+        if (haveChanged()) {
+            throw new IOException(
+                    "a directory was replaced, unmounted or deleted while it was in use: " + keys.keySet());
         }
     }
 }

@@ -2,6 +2,8 @@ package io.kvorum.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.archive.catalogue.Catalogue;
+import io.kvorum.archive.catalogue.History;
 import io.kvorum.archive.catalogue.Period;
 import io.kvorum.archive.format.Archive;
 import io.kvorum.archive.format.Inventory;
@@ -104,6 +106,13 @@ final class ArchiveSimulationTest {
                 .reduce((earlier, later) -> later)
                 .orElseThrow();
         assertThat(restored).as("the restorable states after healing").contains(last);
+        List<History> candidates = new Catalogue(timelines).candidates();
+        if (candidates.size() > 1) {
+            assertThat(result.coverage().of("lost majorities"))
+                    .as("the only cause of an ambiguity")
+                    .isPositive();
+            timelines = candidates.get(candidates.size() - 1).timelines();
+        }
         if (result.coverage().of("jumps of the wall clock") == 0) {
             assertThat(Target.LATEST.select(timelines).end().index()).isGreaterThanOrEqualTo(last.position.index());
         }

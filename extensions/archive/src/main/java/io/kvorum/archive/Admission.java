@@ -12,9 +12,14 @@ import io.kvorum.spi.export.ExportPosition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether a cluster may start a timeline. The cluster ID proves nothing, because it follows from the flags. The archive's identity
@@ -22,10 +27,15 @@ import java.util.function.Predicate;
  */
 final class Admission {
     private static final Duration YOUNG = Duration.ofMinutes(1);
+    private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+    private static final String REPLACEMENT_ADVICE =
+            ". If this cluster has lost its data, restore it with 'kvorumutl archive restore'."
+                    + " Otherwise choose another location with --archive. To replace that cluster, and let retention delete its data";
 
     private final long clusterId;
     private final long previousClusterId;
-    private final String accepted;
+    private final List<String> accepted;
+    private final Set<String> used = new HashSet<>();
     private final Path dataDirectory;
 
     /** Whether this cluster has been seen to lack what the archive has. It cannot make up for that by overtaking the archive. */
@@ -36,35 +46,39 @@ final class Admission {
      *
      * @param acknowledged empty if it has never archived anything
      * @param own the history that the cluster has written to, if the archive has it
+     * @param parent the history that the new timeline would continue; empty if it would replace the current one
      */
-    record Claim(Optional<ExportPosition> acknowledged, Optional<History> own) {}
+    record Claim(Optional<ExportPosition> acknowledged, Optional<History> own, Optional<History> parent) {}
 
     Admission(Config config, long clusterId, Path dataDirectory) {
         String previous = config.get(ArchiveSettings.PREVIOUS_CLUSTER);
         this.clusterId = clusterId;
         this.previousClusterId = previous.isEmpty() ? clusterId : Long.parseUnsignedLong(previous, 16);
-        this.accepted = config.get(ArchiveSettings.ACCEPT);
+        this.accepted = List.of(config.get(ArchiveSettings.ACCEPT).strip().split("\\s*,\\s*"));
         this.dataDirectory = dataDirectory;
     }
 
     /** The checks that apply to every session, even one that continues a timeline. */
     void checkArchive(Archive archive, Catalogue catalogue) throws IOException {
         List<Inventory> all = catalogue.timelines();
-        if (all.isEmpty() || isAccepted(catalogue.lastRecoverable())) {
-            return;
-        }
-        if (all.stream()
-                .map(each -> each.timeline().clusterId())
-                .noneMatch(id -> id == clusterId || id == previousClusterId)) {
+        Optional<Inventory> last = catalogue.lastRecoverable();
+        boolean isReplacing =
+                last.filter(each -> accepted.contains(each.timeline().id())).isPresent();
+        if (!all.isEmpty()
+                && !isReplacing
+                && all.stream()
+                        .map(each -> each.timeline().clusterId())
+                        .noneMatch(id -> id == clusterId || id == previousClusterId)) {
             String owner = Long.toHexString(all.get(all.size() - 1).timeline().clusterId());
             throw new Refusal("the archive belongs to cluster " + owner + ", and this is cluster "
                     + Long.toHexString(clusterId) + "; choose another location with --archive, or set"
                     + " --archive-previous-cluster=" + owner + " if this cluster was restored from that one");
         }
-        Optional<Inventory> last = catalogue.lastRecoverable();
         if (archive.key() == null && last.isPresent() && archive.isEncrypted(last.get())) {
-            throw new Refusal("the archive is encrypted, and this member has no key; set --archive-key-file, or "
-                    + flag(last.get().timeline().id()) + " to write unencrypted data from now on");
+            requireConsent(
+                    "unencrypted-",
+                    last.get().timeline().id(),
+                    "the archive is encrypted, and this member has no key; set --archive-key-file. To write unencrypted data from now on");
         }
     }
 
@@ -84,24 +98,58 @@ final class Admission {
     /** Refuses a new timeline unless the archive is this cluster's, or there is proof that the cluster succeeds its owner. */
     void checkNewTimeline(Catalogue catalogue, Claim claim, ExportPosition start) throws IOException {
         Optional<Inventory> last = catalogue.lastRecoverable();
-        if (claim.own().isPresent() || isAccepted(last)) {
+        if (claim.own().isPresent()) {
             return;
         }
         if (claim.acknowledged().isPresent()) {
-            ExportPosition acknowledged = claim.acknowledged().get();
-            String value = last.map(each -> each.timeline().id()).orElse("new-" + acknowledged.index());
-            if (!value.equals(accepted)) {
-                throw new Refusal("this cluster has archived " + Positions.describe(acknowledged) + ", but the archive "
-                        + (catalogue.timelines().isEmpty() ? "is empty" : "does not contain it")
-                        + "; check that --archive is mounted, is not an old copy, and is the same storage on all members."
-                        + " To continue in this location anyway, set " + flag(value));
-            }
+            checkUnknownArchive(
+                    catalogue, claim.acknowledged().get(), claim.parent().isPresent());
         } else if (last.isPresent() && !isSuccessor(catalogue, last.get().timeline(), start)) {
-            throw new Refusal("the archive has the data of another cluster, up to "
-                    + Positions.describe(last.get().newest())
-                    + ", and this cluster was not restored from it. If this cluster has lost its data, restore it with"
-                    + " 'kvorumutl archive restore'. Otherwise choose another location with --archive, or set "
-                    + flag(last.get().timeline().id()) + " to replace that cluster");
+            requireConsent(
+                    "",
+                    last.get().timeline().id(),
+                    "the archive has the data of another cluster, up to "
+                            + Positions.describe(last.get().newest()) + ", and this cluster was not restored from it"
+                            + REPLACEMENT_ADVICE);
+        }
+    }
+
+    /** The archive lacks the position that the cluster remembers. */
+    private void checkUnknownArchive(Catalogue catalogue, ExportPosition acknowledged, boolean mayBeOldCopy)
+            throws Refusal {
+        String problem = "this cluster has archived " + Positions.describe(acknowledged) + ", but the archive "
+                + (catalogue.timelines().isEmpty() ? "is empty" : "does not contain it")
+                + "; check that --archive is mounted, is not an old copy, and is the same storage on all members";
+        Optional<Inventory> last = catalogue.lastRecoverable();
+        if (last.isEmpty()) {
+            requireConsent(
+                    "new-", Long.toString(acknowledged.index()), problem + ". To continue in this location anyway");
+        } else if (mayBeOldCopy) {
+            requireConsent("gap-", last.get().timeline().id(), problem + ". To continue in this location after a gap");
+        } else {
+            requireConsent(
+                    "",
+                    last.get().timeline().id(),
+                    problem + ". It has another history, up to "
+                            + Positions.describe(last.get().newest()) + REPLACEMENT_ADVICE);
+        }
+    }
+
+    /**
+     * Refuses unless the operator has accepted this kind of loss for this timeline or position. A flag that is left over thus fits neither
+     * another refusal nor a later timeline.
+     */
+    private void requireConsent(String kind, String subject, String message) throws Refusal {
+        String value = kind + subject;
+        if (!accepted.contains(value)) {
+            String earlier = accepted.stream()
+                    .filter(other -> other.endsWith(subject))
+                    .map(other -> other + ",")
+                    .collect(Collectors.joining());
+            throw new Refusal(message + ", set --archive-accept=" + earlier + value);
+        }
+        if (used.add(value)) {
+            LOG.warn("--archive-accept={} overrides a refusal to write to the archive", value);
         }
     }
 
@@ -116,18 +164,9 @@ final class Admission {
                         .isPresent();
     }
 
-    /** Whether the operator has named this timeline. The next timeline has another ID, so a flag that is left over does no harm. */
-    private boolean isAccepted(Optional<Inventory> timeline) {
-        return timeline.filter(each -> each.timeline().id().equals(accepted)).isPresent();
-    }
-
     /** Whether the operator has declared that the cluster of a rival history has stopped. */
     boolean isDeclaredEnded(History rival) {
-        return accepted.equals("end-" + rival.head().timeline().id());
-    }
-
-    private static String flag(String value) {
-        return "--archive-accept=" + value;
+        return accepted.contains("end-" + rival.head().timeline().id());
     }
 
     /** The member writes nothing until the archive or the settings change. */

@@ -183,8 +183,12 @@ final class ArchiveExporter implements Exporter {
                 .or(() -> acknowledged.isPresent()
                         ? Optional.empty()
                         : admission.findUnrememberedHistory(catalogue, history -> continues(history, snapshot)));
+        // If the operator has accepted an old copy of this cluster's archive, the entries it lacks are a gap.
+        Optional<History> parent = own.or(() -> catalogue.current().filter(this::mayBeOldCopy))
+                .filter(history -> (wasOpen && own.isPresent()) || continues(history, snapshot));
         admit(() -> admission.checkArchive(archive, catalogue));
-        admit(() -> admission.checkNewTimeline(catalogue, new Admission.Claim(acknowledged, own), snapshot.position()));
+        admit(() -> admission.checkNewTimeline(
+                catalogue, new Admission.Claim(acknowledged, own, parent), snapshot.position()));
         // Before the first write, which fails if the store is full.
         own.map(History::head)
                 .filter(Inventory::isRecoverable)
@@ -195,9 +199,6 @@ final class ArchiveExporter implements Exporter {
         if (unfinished.isPresent()) {
             return writerOf(archive, unfinished.get());
         }
-        // If the operator has accepted an old copy of this cluster's archive, the entries it lacks are a gap.
-        Optional<History> parent = own.or(() -> catalogue.current().filter(this::mayBeOldCopy))
-                .filter(history -> (wasOpen && own.isPresent()) || continues(history, snapshot));
         Timeline timeline = Timeline.after(
                 catalogue.timelines().stream().map(Inventory::timeline).toList(),
                 clusterId,
@@ -210,7 +211,16 @@ final class ArchiveExporter implements Exporter {
                         .id(),
                 parent.map(History::root).orElse(timeline.id()),
                 snapshot.position()));
-        if (parent.isEmpty()) {
+        if (parent.isEmpty() && own.isPresent()) {
+            // Only the operator knows whether the lost entries matter, so both histories stay candidates.
+            LOG.warn(
+                    "the archive has entries that this cluster has lost, up to {}: its data is an old copy, or it was forced from a member"
+                            + " that was behind. Both timelines are kept. Restore timeline {} to get the entries back, or restart the members"
+                            + " with --archive-accept=end-{} to give them up",
+                    Positions.describe(own.get().newest()),
+                    own.get().head().timeline().id(),
+                    own.get().head().timeline().id());
+        } else if (parent.isEmpty()) {
             for (History replaced : catalogue.candidates()) {
                 writer.replace(replaced.head().timeline(), replaced.newest());
             }

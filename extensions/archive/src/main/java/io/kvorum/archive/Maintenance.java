@@ -2,6 +2,7 @@ package io.kvorum.archive;
 
 import io.kvorum.archive.catalogue.Catalogue;
 import io.kvorum.archive.catalogue.History;
+import io.kvorum.archive.catalogue.Positions;
 import io.kvorum.archive.format.Archive;
 import io.kvorum.archive.format.ArchiveException;
 import io.kvorum.archive.format.ArchiveObject;
@@ -116,11 +117,18 @@ final class Maintenance {
                 .orElse(0);
         List<History> unrecorded = candidates.subList(0, Math.max(0, own)).stream()
                 .filter(earlier -> earlier.replacements().isEmpty())
+                .filter(earlier -> !mayBeRollback(candidates.get(own), earlier))
                 .toList();
         for (History earlier : unrecorded) {
             writer.replace(earlier.head().timeline(), earlier.newest());
         }
         return !unrecorded.isEmpty();
+    }
+
+    /** Whether a history may have branched from an earlier one without a restore. The operator chooses between the two. */
+    private static boolean mayBeRollback(History later, History earlier) {
+        return later.head().timeline().clusterId() == earlier.head().timeline().clusterId()
+                && Positions.mayFollow(earlier.oldest(), later.oldest());
     }
 
     /** Returns whether the catalogue is out of date afterwards. */

@@ -354,8 +354,50 @@ final class AccidentsTest {
                 .hasMessageContaining("but the archive does not contain it");
 
         Map<ConfigKey<?>, String> accept =
-                Map.of(ArchiveSettings.ACCEPT, copy.timelines().get(0).id());
+                Map.of(ArchiveSettings.ACCEPT, "gap-" + copy.timelines().get(0).id());
         cluster.new Leader(copy, ArchivedCluster.ID, accept).start().write(1);
         assertThat(Catalogue.read(copy).problems()).singleElement().asString().contains("has a gap");
+    }
+
+    @Test
+    void anOldCopyOfTheDataDirectoryDoesNotReplaceTheNewerHistory() throws IOException {
+        cluster.lead(SHORT).write(8).exporter.stop();
+        Map<String, byte[]> before = new TreeMap<>(store.objects);
+        ArchivedCluster copy = new ArchivedCluster(store);
+        copy.remembered = Optional.of(copy.position());
+        String newer = cluster.latest().timeline().id();
+        copy.simulation.runFor(Duration.ofDays(1));
+        copy.commit();
+
+        copy.lead(SHORT).write(100).exporter.stop();
+        assertThat(store.objects).containsAllEntriesOf(before);
+        assertThat(copy.runtime.metrics().gauge("kvorum_archive_problems")).isOne();
+        assertThatThrownBy(() -> cluster.restore(Target.LATEST)).hasMessageContaining("may be current");
+
+        copy.lead(Map.of(ArchiveSettings.ACCEPT, "end-" + newer)).write(1);
+        assertThat(cluster.restore(Target.LATEST)).isEqualTo(copy.position());
+    }
+
+    @Test
+    void consentToOneLossIsNotConsentToAnother(@TempDir Path home) throws IOException {
+        Archive encrypted =
+                new Archive(store, ArchivedCluster.rotatingKeys(home).get(0));
+        cluster.new Leader(encrypted, ArchivedCluster.ID, Map.of())
+                .start()
+                .write(3)
+                .exporter
+                .stop();
+        Map<String, byte[]> before = new TreeMap<>(store.objects);
+        String id = cluster.latest().timeline().id();
+        ArchivedCluster empty = new ArchivedCluster(store, 0, Duration.ofDays(1));
+
+        assertThatThrownBy(() -> empty.lead(Map.of(ArchiveSettings.ACCEPT, id)))
+                .hasMessageContainingAll("has no key", "=" + id + ",unencrypted-" + id);
+        assertThatThrownBy(() -> empty.lead(Map.of(ArchiveSettings.ACCEPT, "gap-" + id + ",unencrypted-" + id)))
+                .hasMessageContaining("was not restored from it");
+        assertThat(store.objects).isEqualTo(before);
+
+        empty.lead(Map.of(ArchiveSettings.ACCEPT, id + ", unencrypted-" + id)).write(1);
+        assertThat(cluster.restore(Target.LATEST)).isEqualTo(empty.position());
     }
 }

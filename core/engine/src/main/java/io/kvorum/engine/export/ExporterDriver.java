@@ -245,7 +245,7 @@ final class ExporterDriver {
                     previous.get().index(),
                     reason == SnapshotReason.GAP
                             ? "is older than the retained history; if this recurs, increase --export-history-bytes"
-                            : "is not in this cluster's history; this is normal after a restore");
+                            : "is not in this cluster's history, as after a restore or a rollback");
         }
         FrozenSnapshot snapshot = freeze(current, reason, previous);
         calls.submit(exporter -> exporter.snapshot(snapshot), current::fail);

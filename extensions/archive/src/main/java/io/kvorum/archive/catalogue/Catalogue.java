@@ -95,7 +95,7 @@ public final class Catalogue {
         return candidates.size() < 2
                 ? Optional.empty()
                 : Optional.of("several timelines may be current, because more than one cluster has written to the"
-                        + " archive; select one with --timeline:" + describe(candidates));
+                        + " archive, or a cluster was rolled back; select one with --timeline:" + describe(candidates));
     }
 
     /** Why nothing of the current history can be restored, although the archive shows that there is one. */

@@ -124,7 +124,9 @@ final class ArchiveRestore {
                     + timeline.timeline().id());
         }
         clearSpaceAlarms(state);
-        if (point.target().unit() == Target.Unit.MILLISECONDS && point.target().limit() > timeline.endMilliseconds()) {
+        if (point.target().equals(Target.LATEST)
+                || (point.target().unit() == Target.Unit.MILLISECONDS
+                        && point.target().limit() > timeline.endMilliseconds())) {
             report.add("the timeline ends at " + Instant.ofEpochMilli(timeline.endMilliseconds())
                     + "; the cluster was idle or down after that, or its later changes were not archived");
         }

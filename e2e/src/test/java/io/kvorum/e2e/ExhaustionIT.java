@@ -2,6 +2,7 @@ package io.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
@@ -13,6 +14,7 @@ import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.server.process.ChosenParts;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
@@ -24,7 +26,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +74,7 @@ final class ExhaustionIT {
         }
     }
 
-    /** MapDB only: RocksDB starts compactions of its own, and stops the member if one finds no space. */
+    /** MapDB only: RocksDB starts compactions of its own, which can use up the remaining space. */
     @ParameterizedTest
     @ValueSource(ints = {1_000, 50_000})
     void deletingAndCompactingWorkOnANearlyFullDisk(int valueBytes) throws Exception {
@@ -131,10 +135,90 @@ final class ExhaustionIT {
     }
 
     @Test
-    void aCommitWaitsForSpaceWhileReadsContinue() {
+    void rocksDbResumesAfterItsOwnFlushFoundNoSpace() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
                 ServerProcess server = start(
-                                "mapdb",
+                                "rocksdb",
+                                "--storage-rocksdb-write-buffer-bytes=1048576",
+                                "--data-dir=" + disk.root().resolve("data"),
+                                "--wal-dir=" + directory.resolve("wal"))
+                        .start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            String padding = "x".repeat(300_000);
+            for (int i = 0; i < 10; i++) {
+                client.put(key(i) + padding, "");
+            }
+            compact(client, write(client, 100, 10)).get();
+            disk.fill();
+
+            // Puts are rejected now, but the tombstones of these long keys fill the write buffer several times.
+            Future<?> deletions = CompletableFuture.runAsync(() -> {
+                for (int i = 0; i < 10; i++) {
+                    String key = key(i) + padding;
+                    Await.until(server::log, () -> deletes(client, key));
+                }
+            });
+            Await.until(server::log, () -> server.log().contains("the storage's disk is full") || !server.isAlive());
+            assertThat(server.isAlive()).as(server.log()).isTrue();
+            assertThat(deletions).isNotDone();
+
+            disk.makeRoom();
+            deletions.get();
+            assertThat(count(client)).isEqualTo(100);
+            compact(client, client.get(key(0)).getHeader().getRevision()).get();
+            server.kill();
+            try (GrpcClient again = new GrpcClient(server.start().endpoint())) {
+                assertThat(count(again)).isEqualTo(100);
+            }
+        }
+    }
+
+    @Test
+    void rocksDbRepeatsACompactionThatFoundNoSpace() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
+                ServerProcess server = start(
+                                "rocksdb",
+                                "--data-dir=" + disk.root().resolve("data"),
+                                "--wal-dir=" + directory.resolve("wal"))
+                        .start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            File store = disk.root().resolve("data/member/storage/gen-1").toFile();
+            compact(client, write(client, 200, 50_000)).get();
+            disk.occupy(disk.freeBytes() - (3 << 20));
+
+            client.kv().deleteRange(Requests.delete("even/", "even0").build());
+            Future<?> flushed = compact(
+                    client,
+                    client.kv()
+                            .deleteRange(Requests.delete(key(1), "").build())
+                            .getHeader()
+                            .getRevision());
+            Await.until(server::log, () -> contentOf(new File(store, "LOG")).contains("No space left"));
+            disk.makeRoom();
+
+            flushed.get();
+            Await.until(
+                    server::log,
+                    () -> Stream.of(store.listFiles()).mapToLong(File::length).sum() < 7_000_000);
+            assertThat(count(client)).isEqualTo(99);
+        }
+    }
+
+    private static boolean deletes(GrpcClient client, String key) {
+        try {
+            client.kv().deleteRange(Requests.delete(key, "").build());
+            return true;
+        } catch (StatusRuntimeException stalled) {
+            return false;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mapdb", "rocksdb"})
+    void aCommitWaitsForSpaceWhileReadsContinue(String storage) {
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
+                ServerProcess server = start(
+                                storage,
                                 "--data-dir=" + disk.root().resolve("data"),
                                 "--wal-dir=" + directory.resolve("wal"))
                         .start();

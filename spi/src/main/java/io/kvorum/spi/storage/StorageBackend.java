@@ -72,6 +72,7 @@ public interface StorageBackend extends AutoCloseable {
      * <p>Thread: any one, beside the writer and readers; one load at a time, and none when the writer calls {@link #close}.
      * Blocks for as long as it takes: the writer goes on meanwhile.
      *
+     * @throws StorageFullException if the disk has no space for them
      * @throws StorageException if they could not be written
      */
     LoadedRows load(SortedRows rows);

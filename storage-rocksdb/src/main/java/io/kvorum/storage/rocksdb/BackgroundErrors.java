@@ -8,6 +8,9 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
 
 /**
  * Checks every second whether a background flush or compaction has failed, which an idle member would not notice
@@ -42,9 +45,9 @@ final class BackgroundErrors {
         try {
             Store store = currentStore.get();
             try {
-                if (store.database().getAggregatedLongProperty(COUNT) > 0) {
+                if (store.database().getAggregatedLongProperty(COUNT) > 0 && hasFailedPermanently(store)) {
                     health.failInBackground(new StorageException(
-                            "RocksDB failed to flush or compact its files. Check the free disk space, and see "
+                            "RocksDB failed to flush or compact its files. Check the disk, and see "
                                     + store.directory().resolve("LOG"),
                             null));
                     return;
@@ -59,6 +62,19 @@ final class BackgroundErrors {
             return;
         }
         start();
+    }
+
+    /** The count does not give the cause, but RocksDB rejects even an empty batch with the error that has stopped it. */
+    private static boolean hasFailedPermanently(Store store) {
+        try (WriteOptions options = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+                WriteBatch empty = new WriteBatch()) {
+            store.database().write(options, empty);
+            return false;
+        } catch (RocksDBException failed) {
+            Status status = failed.getStatus();
+            boolean stalled = status != null && status.getCode() == Status.Code.Incomplete;
+            return !stalled && !SpaceWait.isLackOfSpace(failed);
+        }
     }
 
     void close() {

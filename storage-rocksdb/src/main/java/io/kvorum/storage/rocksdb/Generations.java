@@ -117,12 +117,19 @@ final class Generations {
         return directory;
     }
 
-    /** Makes the store in {@code directory} the active one. The switch is durable, and atomic across a crash. */
+    /** Writes the file that {@link #switchTo} needs disk space for. May be repeated after a failure. */
+    synchronized void prepareSwitch(Path directory) throws IOException {
+        write(root.resolve(CURRENT_NEXT), directory.getFileName() + "\n");
+    }
+
+    /** Makes the prepared store in {@code directory} the active one. The switch is durable, and atomic across a crash. */
     synchronized void switchTo(Path directory) throws IOException {
-        Path next = root.resolve(CURRENT_NEXT);
-        write(next, directory.getFileName() + "\n");
         sync(root);
-        Files.move(next, root.resolve(CURRENT), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(
+                root.resolve(CURRENT_NEXT),
+                root.resolve(CURRENT),
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
         sync(root);
         current = Long.parseLong(directory.getFileName().toString().substring(PREFIX.length()));
         markUsed();

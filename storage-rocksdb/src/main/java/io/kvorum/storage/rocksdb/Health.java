@@ -1,9 +1,12 @@
 package io.kvorum.storage.rocksdb;
 
+import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageFullException;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -31,9 +34,20 @@ final class Health {
         }
     }
 
-    /** Records a failed RocksDB call, and returns the exception to throw. */
+    /** Records a failed RocksDB call, unless it only lacked disk space, and returns the exception to throw. */
     StorageException fail(String what, RocksDBException failed) {
+        if (SpaceWait.isLackOfSpace(failed)) {
+            return new StorageFullException(what + ": " + failed.getMessage(), failed);
+        }
         return fail(exception(what, failed.getStatus(), String.valueOf(failed.getMessage()), failed));
+    }
+
+    /** The same for a file operation that may be repeated. */
+    StorageException fail(String what, IOException failed) {
+        String message = what + ": " + failed;
+        return DiskSpace.reportsFull(failed)
+                ? new StorageFullException(message, failed)
+                : fail(new StorageException(message, failed));
     }
 
     StorageException fail(StorageException failed) {

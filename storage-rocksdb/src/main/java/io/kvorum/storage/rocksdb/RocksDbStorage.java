@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -47,6 +48,7 @@ final class RocksDbStorage implements StorageBackend {
     private final Generations generations;
     private final StoreMemory memory;
     private final Health health;
+    private final SpaceWait space;
     private final Lane flushLane;
     private final Lane mergeLane;
     private final Scrub scrub;
@@ -63,6 +65,7 @@ final class RocksDbStorage implements StorageBackend {
         this.context = context;
         this.generations = new Generations(context.directory());
         this.health = new Health(context.runtime());
+        this.space = new SpaceWait(context.directory());
         this.memory = new StoreMemory(settings);
         this.flushLane = context.runtime().lane("storage-flush", 16);
         this.mergeLane = context.runtime().lane("storage-rebuild", 4, LaneKind.BACKGROUND);
@@ -91,6 +94,7 @@ final class RocksDbStorage implements StorageBackend {
         Store store;
         if (present == null) {
             store = create(context.keyspaces());
+            generations.prepareSwitch(store.directory());
             generations.switchTo(store.directory());
         } else {
             store = opened(Store.open(present, memory, health, context.keyspaces()));
@@ -101,7 +105,13 @@ final class RocksDbStorage implements StorageBackend {
     }
 
     private Store create(List<Keyspace> keyspaces) throws IOException, RocksDBException {
-        return opened(Store.create(generations.allocate(), memory, health, keyspaces));
+        Path directory = generations.allocate();
+        try {
+            return opened(Store.create(directory, memory, health, keyspaces));
+        } catch (RocksDBException failed) {
+            Generations.delete(directory);
+            throw failed;
+        }
     }
 
     private Store opened(Store store) {
@@ -135,12 +145,19 @@ final class RocksDbStorage implements StorageBackend {
 
     @Override
     public void apply(WriteBatch batch) {
-        Store store = hold();
-        try {
-            store.apply(batch);
-        } finally {
-            store.leave();
-        }
+        writeWhenSpaceAllows(store -> store.apply(batch));
+    }
+
+    /** Does not hold the store while it waits, so that the store can be replaced or closed. */
+    private void writeWhenSpaceAllows(Consumer<Store> write) {
+        space.retry(() -> {
+            Store store = hold();
+            try {
+                write.accept(store);
+            } finally {
+                store.leave();
+            }
+        });
     }
 
     @Override
@@ -156,12 +173,7 @@ final class RocksDbStorage implements StorageBackend {
 
     private void flush(CompletableFuture<Void> stage) {
         try {
-            Store store = hold();
-            try {
-                store.flush();
-            } finally {
-                store.leave();
-            }
+            writeWhenSpaceAllows(Store::flush);
         } catch (RuntimeException failed) {
             stage.completeExceptionally(failed);
             return;
@@ -218,7 +230,7 @@ final class RocksDbStorage implements StorageBackend {
         try {
             next = create(keyspaces);
         } catch (IOException failed) {
-            throw health.fail(new StorageException("cannot load the rows of a snapshot: " + failed, failed));
+            throw health.fail("cannot load the rows of a snapshot", failed);
         } catch (RocksDBException failed) {
             throw health.fail("cannot load the rows of a snapshot", failed);
         }
@@ -262,6 +274,13 @@ final class RocksDbStorage implements StorageBackend {
     void replaceBy(Store loaded) {
         hold().leave();
         cancelMerge();
+        space.retry(() -> {
+            try {
+                generations.prepareSwitch(loaded.directory());
+            } catch (IOException failed) {
+                throw health.fail("cannot install the loaded rows", failed);
+            }
+        });
         try {
             generations.switchTo(loaded.directory());
         } catch (IOException failed) {
@@ -297,7 +316,7 @@ final class RocksDbStorage implements StorageBackend {
 
     @Override
     public CompletionStage<Void> defragment() {
-        // A write that fails for lack of space makes RocksDB unusable, so the worst case must fit: a copy of all files.
+        // A compaction that fills the disk stalls the writer, so the worst case must fit: a copy of all files.
         long needed = stats().onDisk() + DEFRAGMENT_RESERVE_BYTES;
         Path directory = context.directory();
         if (merge.get() == null && DiskSpace.usableBytes(directory) < needed) {
@@ -350,6 +369,7 @@ final class RocksDbStorage implements StorageBackend {
     @Override
     public void close() {
         closed = true;
+        space.close();
         scrub.close();
         errors.close();
         cancelMerge();

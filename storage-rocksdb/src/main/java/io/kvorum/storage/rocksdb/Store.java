@@ -1,5 +1,6 @@
 package io.kvorum.storage.rocksdb;
 
+import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.KeyRange;
@@ -7,6 +8,7 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageFullException;
 import io.kvorum.spi.storage.WriteBatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +41,9 @@ final class Store {
 
     /** Rows that are looked up by one native call. */
     private static final int ROWS_AT_ONCE = 128;
+
+    /** For the manifest, and the metadata of the new files. */
+    private static final long FLUSH_RESERVE_BYTES = 1 << 20;
 
     private final Path directory;
     private final Health health;
@@ -186,9 +191,9 @@ final class Store {
             return;
         }
         byte[] encoded = BatchEncoder.encode(batch, this::column);
-        unflushedBytes.addAndGet(batch.bytes());
         try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch(encoded)) {
             database.write(writing, changes);
+            unflushedBytes.addAndGet(batch.bytes());
         } catch (RocksDBException failed) {
             throw health.fail("cannot write a batch to " + directory, failed);
         }
@@ -196,6 +201,7 @@ final class Store {
 
     /** Makes all applied batches durable; concurrent ones may or may not be included. Blocks on disk I/O. */
     void flush() {
+        requireSpaceForFlush();
         long before = unflushedBytes.get();
         try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
             database.flush(waiting, handles);
@@ -203,6 +209,15 @@ final class Store {
             throw health.fail("cannot flush rows to " + directory, failed);
         }
         unflushedBytes.addAndGet(-before);
+    }
+
+    /** A flush that fails makes RocksDB reject all writes, whereas one that is postponed lets them continue in memory. */
+    void requireSpaceForFlush() {
+        long needed = sizes.inMemory() + FLUSH_RESERVE_BYTES;
+        if (DiskSpace.usableBytes(directory) < needed) {
+            throw new StorageFullException(
+                    "not enough disk space in " + directory + ": " + needed + " bytes are needed", null);
+        }
     }
 
     @Nullable

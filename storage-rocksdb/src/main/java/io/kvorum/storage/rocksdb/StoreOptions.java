@@ -65,7 +65,9 @@ final class StoreOptions implements AutoCloseable {
 
     /** For RocksDB's default column family, which stays empty. */
     ColumnFamilyOptions unused() {
-        return own(new ColumnFamilyOptions());
+        // After a full disk, RocksDB resumes when the largest write buffer of any column family fits
+        return own(new ColumnFamilyOptions())
+                .setWriteBufferSize(memory.settings().writeBufferBytes() / 2);
     }
 
     ColumnFamilyOptions of(Keyspace keyspace) {

@@ -9,6 +9,7 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageFullException;
 import io.kvorum.state.snapshot.DamagedSnapshotException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -156,7 +157,9 @@ final class IncomingSnapshot implements SnapshotSink {
     /** Whether this member's storage failed, as opposed to the snapshot. A storage may wrap what the rows throw. */
     private static boolean isStorageFailure(RuntimeException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof DamagedSnapshotException || cause instanceof StorageCorruptionException) {
+            if (cause instanceof DamagedSnapshotException
+                    || cause instanceof StorageCorruptionException
+                    || cause instanceof StorageFullException) {
                 return false;
             }
         }

@@ -1,0 +1,13 @@
+package io.kvorum.spi.storage;
+
+/**
+ * A load found no disk space and was abandoned. Unlike after other I/O failures (STO-9), the storage is unchanged
+ * and stays usable. {@code apply}, {@code flush} and {@code install} must wait for space instead: any failure of theirs stops the member.
+ */
+public final class StorageFullException extends StorageException {
+    private static final long serialVersionUID = 1L;
+
+    public StorageFullException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

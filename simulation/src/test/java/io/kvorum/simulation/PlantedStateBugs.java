@@ -106,6 +106,11 @@ final class PlantedStateBugs {
             public CompletionStage<SnapshotSource> snapshot() {
                 return super.snapshot().thenApply(source -> new SnapshotSource() {
                     @Override
+                    public boolean isPortable() {
+                        return source.isPortable();
+                    }
+
+                    @Override
                     public SnapshotMeta meta() {
                         return change.apply(source.meta());
                     }

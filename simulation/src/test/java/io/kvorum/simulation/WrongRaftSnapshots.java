@@ -52,6 +52,11 @@ final class WrongRaftSnapshots {
 
         private record LeakingSource(SnapshotSource source) implements SnapshotSource {
             @Override
+            public boolean isPortable() {
+                return source.isPortable();
+            }
+
+            @Override
             public SnapshotMeta meta() {
                 return source.meta();
             }

@@ -52,6 +52,9 @@ final class SnapshotSender {
     /** The followers that have received the source, with their backlog when it was last checked. */
     private final TreeMap<MemberId, Long> replaying = new TreeMap<>();
 
+    /** The followers whose transfer of a source that is not portable has failed, until they have received another. */
+    private final TreeSet<MemberId> needPortable = new TreeSet<>();
+
     private final List<MemberId> waiting = new ArrayList<>();
     private final Map<MemberId, Supplier<SnapshotProgress>> progress = new ConcurrentSkipListMap<>();
     private SnapshotSource source;
@@ -142,7 +145,12 @@ final class SnapshotSender {
 
     private boolean usable() {
         boolean young = runtime.clock().nanoseconds() - madeAt < AGE_MAX.toNanos();
-        return young && !unreadable && source.meta().index() >= writer.releasedIndex();
+        boolean suitable = source.isPortable() || !isPortableNeeded();
+        return young && suitable && !unreadable && source.meta().index() >= writer.releasedIndex();
+    }
+
+    private boolean isPortableNeeded() {
+        return waiting.stream().anyMatch(needPortable::contains);
     }
 
     private void make() {
@@ -152,7 +160,10 @@ final class SnapshotSender {
         making = true;
         // Writing takes its time, in which the log must not be released beyond what will be in the snapshot.
         writer.holdFrom(writer.releasedIndex());
-        boolean taken = machine.lane().offer(() -> machine.snapshot().whenComplete(this::written));
+        MemberId first = waiting.get(0);
+        Supplier<CompletionStage<SnapshotSource>> snapshot =
+                isPortableNeeded() ? machine::snapshot : () -> machine.snapshotFor(first);
+        boolean taken = machine.lane().offer(() -> snapshot.get().whenComplete(this::written));
         if (!taken) {
             onRaftLane(FIRST_DELAY, () -> made(null, new IllegalStateException("the state machine is overloaded")));
         }
@@ -218,6 +229,7 @@ final class SnapshotSender {
         usedAt = runtime.clock().nanoseconds();
         if (failure == null) {
             failures.remove(follower);
+            needPortable.remove(follower);
             replaying.put(follower, Long.MAX_VALUE);
             busy.remove(follower);
             ended.ended(follower, meta.index());
@@ -227,6 +239,9 @@ final class SnapshotSender {
                     follower,
                     meta.index(),
                     failure.getMessage());
+            if (!transfer.isPortable()) {
+                needPortable.add(follower);
+            }
             tryLater(follower);
         }
         serve();

@@ -39,6 +39,11 @@ final class SnapshotTransfer implements SnapshotSource {
     }
 
     @Override
+    public boolean isPortable() {
+        return source.isPortable();
+    }
+
+    @Override
     public int read(long from, ByteBuffer target) {
         try {
             int count = source.read(from, target);

@@ -35,6 +35,7 @@ final class SnapshotSenderTest {
     private final List<Source> sources = new ArrayList<>();
     private final List<Sending> sendings = new ArrayList<>();
     private long backlog;
+    private boolean hasImages;
     private final SnapshotSender sender = new SnapshotSender(
             runtime,
             runtime.lane("raft", 16),
@@ -97,6 +98,35 @@ final class SnapshotSenderTest {
         assertThat(sources.get(0).closed).isTrue();
     }
 
+    @Test
+    void aFailedImageIsFollowedByRowsUntilATransferSucceeds() {
+        hasImages = true;
+        fail(send());
+        fail(send());
+        send().done().complete(null);
+        simulation.runFor(Duration.ofMinutes(2));
+        send();
+
+        assertThat(sendings)
+                .extracting(sending -> sending.source().isPortable())
+                .containsExactly(false, true, true, false);
+        assertThat(sources).extracting(source -> source.closed).containsExactly(true, true, false);
+    }
+
+    @Test
+    void aFollowerThatRejectsASharedImageGetsRowsAfterTheOtherTransfer() {
+        hasImages = true;
+        sender.want(new MemberId(3));
+        fail(send());
+        send();
+        assertThat(sendings).hasSize(2);
+        assertThat(sources.get(0).closed).isFalse();
+
+        sendings.get(0).done().complete(null);
+        simulation.runFor(Duration.ofSeconds(1));
+        assertThat(sendings.get(2).source().isPortable()).isTrue();
+    }
+
     private Sending send() {
         sender.want(FOLLOWER);
         simulation.runFor(Duration.ofSeconds(1));
@@ -117,6 +147,12 @@ final class SnapshotSenderTest {
     private static final class Source implements SnapshotSource {
         private boolean broken;
         private boolean closed;
+        private boolean portable = true;
+
+        @Override
+        public boolean isPortable() {
+            return portable;
+        }
 
         @Override
         public SnapshotMeta meta() {
@@ -147,6 +183,13 @@ final class SnapshotSenderTest {
         public CompletionStage<SnapshotSource> snapshot() {
             sources.add(new Source());
             return CompletableFuture.completedFuture(sources.get(sources.size() - 1));
+        }
+
+        @Override
+        public CompletionStage<SnapshotSource> snapshotFor(MemberId recipient) {
+            CompletionStage<SnapshotSource> made = snapshot();
+            sources.get(sources.size() - 1).portable = !hasImages;
+            return made;
         }
 
         @Override

@@ -137,6 +137,7 @@ public final class Engine {
                 core.space,
                 core.readLanes,
                 loading);
+        applier.useImages(peers);
         membership = new MembershipNews(cluster);
         ownRemoval = new OwnRemoval(core.self, runtime, core.applyLane, cluster, core.leader);
         watches = new WatchFeed(core);

@@ -11,7 +11,9 @@ import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -55,6 +57,11 @@ final class MeasuredStorage extends StorageDecorator {
     @Override
     public StorageSnapshot snapshot() {
         return new TimedSnapshot(backend.snapshot());
+    }
+
+    @Override
+    public Optional<StorageImages> images() {
+        return backend.images();
     }
 
     @Override

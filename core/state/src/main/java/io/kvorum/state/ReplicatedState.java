@@ -32,6 +32,7 @@ import io.kvorum.state.txn.KeysPart;
 import io.kvorum.state.txn.TxnExecutor;
 import io.kvorum.state.v2.KeysV2Part;
 import io.kvorum.state.v2.auth.AuthV2Part;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -222,7 +223,23 @@ public final class ReplicatedState {
      */
     public LoadedRows load(SortedRows rows) {
         OtherState other = new OtherState(parts);
-        LoadedRows loaded = storage.load(other.hearing(rows));
+        return replacing(other, storage.load(other.hearing(rows)));
+    }
+
+    /**
+     * The same for an image in the format of this state's storage.
+     *
+     * @param index the last applied entry, according to the sender
+     */
+    public LoadedRows loadImage(InputStream image, long index) {
+        OtherState other = new OtherState(parts);
+        return replacing(other, storage.images().orElseThrow().load(image, rows -> {
+            ImageRows.verify(other.hearing(rows), schema, index);
+            return new WriteBatch();
+        }));
+    }
+
+    private LoadedRows replacing(OtherState other, LoadedRows loaded) {
         return new LoadedRows() {
             @Override
             public void install() {

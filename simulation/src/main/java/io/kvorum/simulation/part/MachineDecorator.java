@@ -61,6 +61,12 @@ public class MachineDecorator implements ReplicatedStateMachine {
         return machine.snapshot();
     }
 
+    /** Always rows, so that a subclass sees every snapshot in {@link #snapshot()}. */
+    @Override
+    public CompletionStage<SnapshotSource> snapshotFor(MemberId recipient) {
+        return snapshot();
+    }
+
     @Override
     public SnapshotSink beginInstall(SnapshotMeta meta) {
         return machine.beginInstall(meta);

@@ -1,6 +1,7 @@
 package io.kvorum.spi.consensus;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.Lane;
 import java.util.List;
@@ -65,6 +66,15 @@ public interface ReplicatedStateMachine {
      * time. The source must be closed.
      */
     CompletionStage<SnapshotSource> snapshot();
+
+    /**
+     * Like {@link #snapshot()}, but in the format that is fastest for one member, which may not be {@linkplain SnapshotSource#isPortable
+     * portable}. The view is taken before the stage completes, and includes at least what {@link #makeDurable()} had reported at the call.
+     */
+    @Experimental
+    default CompletionStage<SnapshotSource> snapshotFor(MemberId recipient) {
+        return snapshot();
+    }
 
     /**
      * Begins to take over a state from another member. At most one at a time; a new one aborts the old one, unless it is

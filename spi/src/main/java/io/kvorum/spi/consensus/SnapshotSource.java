@@ -1,11 +1,21 @@
 package io.kvorum.spi.consensus;
 
+import io.kvorum.spi.Experimental;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /** A snapshot that can be read, from any place, by several readers. Its format is the machine's own. */
 public interface SnapshotSource extends AutoCloseable {
     SnapshotMeta meta();
+
+    /**
+     * Whether every member can install it. If not, a member that cannot rejects it unharmed, and after any failed transfer that member must
+     * be sent a {@link ReplicatedStateMachine#snapshot()} instead. Any thread.
+     */
+    @Experimental
+    default boolean isPortable() {
+        return true;
+    }
 
     /**
      * Fills {@code target} from {@code position} on, as far as there are bytes. Any thread; may block for the disk.

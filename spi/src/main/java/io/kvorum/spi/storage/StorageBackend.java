@@ -1,7 +1,9 @@
 package io.kvorum.spi.storage;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.Experimental;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -82,6 +84,12 @@ public interface StorageBackend extends AutoCloseable {
         try (LoadedRows loaded = load(rows)) {
             loaded.install();
         }
+    }
+
+    /** A faster way to copy all rows to a storage of the same format; empty if there is none. Constant while open. Any thread. */
+    @Experimental
+    default Optional<StorageImages> images() {
+        return Optional.empty();
     }
 
     /**

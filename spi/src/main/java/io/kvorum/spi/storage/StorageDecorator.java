@@ -1,12 +1,14 @@
 package io.kvorum.spi.storage;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.Experimental;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
  * A backend that does what another one does, for those that change or watch some of it. Whatever the port gets later is passed
- * on as well.
+ * on as well, except {@link #images}.
  */
 public class StorageDecorator implements StorageBackend {
     protected final StorageBackend backend;
@@ -53,6 +55,13 @@ public class StorageDecorator implements StorageBackend {
     @Override
     public void replaceAll(SortedRows rows) {
         backend.replaceAll(rows);
+    }
+
+    /** Not passed on, because images would bypass a subclass that changes or observes rows. Others may return {@code backend.images()}. */
+    @Experimental
+    @Override
+    public Optional<StorageImages> images() {
+        return Optional.empty();
     }
 
     @Override

@@ -18,6 +18,11 @@
  * <tr><td>STO-10</td><td>Space of deleted rows comes back without an outage.</td></tr>
  * <tr><td>STO-11</td><td>Keys and values are parts of larger arrays: what {@link io.kvorum.spi.Bytes} does not include is
  * somebody else's.</td></tr>
+ * <tr><td>STO-12</td><td>An image holds the state after one batch, no earlier than the last one applied before it was opened, and never changes.
+ * A storage of the same format loads exactly these rows from it.</td></tr>
+ * <tr><td>STO-13</td><td>Loading an image passes all its rows to the reader and does not change the current content.
+ * The subsequent install replaces the content with the image and the reader's batch, atomically and durably.</td></tr>
+ * <tr><td>STO-14</td><td>A damaged or truncated image is rejected, and the receiving storage stays usable and unchanged.</td></tr>
  * </table>
  *
  * <p>STO-3 is weak on purpose. Readers above look only at rows that were published after {@code apply} had returned, so

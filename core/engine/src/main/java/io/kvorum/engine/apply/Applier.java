@@ -22,11 +22,11 @@ import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.consensus.SnapshotSink;
 import io.kvorum.spi.consensus.SnapshotSource;
+import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.LoadedRows;
-import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.state.EntryObserver;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.command.Command;
@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * The machine that consensus drives. A drained list of entries goes through the {@link ReplicatedState}, which stores and
@@ -104,12 +105,21 @@ public final class Applier implements ReplicatedStateMachine {
                 () -> components.onCompacted());
         this.hashes = new EntryHashes(lane, state, readLanes);
         this.slowLane = runtime.lane("snapshot", 16, LaneKind.BACKGROUND);
-        this.snapshots = new Snapshots(loading, state.schema(), runtime, slowLane, lane, this::load);
+        this.snapshots =
+                new Snapshots(loading, state.schema(), runtime, slowLane, lane, rows -> load(() -> state.load(rows)));
     }
 
     /** What writes the state for other members, and takes theirs over. */
     public Snapshots snapshots() {
         return snapshots;
+    }
+
+    /** Exchanges snapshots as images, if the storage has them. Once, before the transport starts. */
+    public void useImages(PeerTransport peers) {
+        state.storage()
+                .images()
+                .ifPresent(images -> snapshots.useImages(
+                        images, (image, index) -> load(() -> state.loadImage(image, index)), peers));
     }
 
     /** Makes what writes checkpoints of the key index. Once. */
@@ -277,15 +287,20 @@ public final class Applier implements ReplicatedStateMachine {
     }
 
     @Override
+    public CompletionStage<SnapshotSource> snapshotFor(MemberId recipient) {
+        return snapshots.writeFor(recipient, this::snapshot);
+    }
+
+    @Override
     public SnapshotSink beginInstall(SnapshotMeta meta) {
         return snapshots.beginInstall(meta);
     }
 
-    private LoadedRows load(SortedRows rows) {
+    private LoadedRows load(Supplier<LoadedRows> loader) {
         meters.installing(true);
         LoadedRows loaded;
         try {
-            loaded = state.load(rows);
+            loaded = loader.get();
         } catch (RuntimeException failure) {
             meters.installing(false);
             throw failure;

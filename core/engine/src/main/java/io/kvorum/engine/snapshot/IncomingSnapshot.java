@@ -109,6 +109,10 @@ final class IncomingSnapshot implements SnapshotSink {
                             ? "the snapshot at entry " + meta.index() + " was discarded"
                             : "received more than the announced " + meta.bytes() + " bytes of the snapshot");
         }
+        if (digest.isImage() && !isActive()) {
+            // Failing now lets the sender switch to rows without sending the rest.
+            throw new DamagedSnapshotException("the storage image at entry " + meta.index() + " could not be loaded");
+        }
         digest.add(received, chunk);
         pipe.write(chunk);
         receivedAt = runtime.clock().nanoseconds();

@@ -2,26 +2,36 @@ package io.kvorum.engine.snapshot;
 
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.SnapshotLoading;
+import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.consensus.SnapshotSink;
 import io.kvorum.spi.consensus.SnapshotSource;
+import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.SortedRows;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.schema.Schema;
+import io.kvorum.state.snapshot.DamagedSnapshotException;
 import io.kvorum.state.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,11 +51,21 @@ public final class Snapshots implements Component {
     private final Lane applyLane;
     private final Function<SortedRows, LoadedRows> loader;
     private final ReceptionMeters meters;
-    private final List<ViewSource> sources = new CopyOnWriteArrayList<>();
+    private final List<MeasuredSource> sources = new CopyOnWriteArrayList<>();
     private volatile IncomingSnapshot current;
     private volatile boolean closed;
     private volatile Consumer<String> onProblem = problem -> {};
     private OptionalLong warnedAt = OptionalLong.empty();
+
+    // Both null if the storage has no images
+    private volatile ImageFormats formats;
+    private volatile ImageLoader imageLoader;
+
+    /** Like the loader of rows, for a storage image of the state after entry {@code index}. */
+    @FunctionalInterface
+    public interface ImageLoader {
+        LoadedRows load(InputStream image, long index);
+    }
 
     /**
      * @param lane for slow work
@@ -68,9 +88,50 @@ public final class Snapshots implements Component {
         this.meters = new ReceptionMeters(runtime, this::progress);
     }
 
+    /** Exchanges images with members whose storage has the same format. At most once, before the transport starts. */
+    public void useImages(StorageImages images, ImageLoader loader, PeerTransport peers) {
+        imageLoader = loader;
+        formats = new ImageFormats(images, peers.channel(ImageFormats.CHANNEL));
+        formats.channel().receive(formats);
+    }
+
+    /**
+     * Opens a storage image if the recipient can load it. Apply lane.
+     *
+     * @param rows the fallback; called on the apply lane
+     */
+    public CompletionStage<SnapshotSource> writeFor(
+            MemberId recipient, Supplier<CompletionStage<SnapshotSource>> rows) {
+        if (formats == null) {
+            return rows.get();
+        }
+        Executor onApplyLane = task -> runtime.schedule(applyLane, Duration.ZERO, task);
+        return formats.isSharedWith(recipient)
+                .thenComposeAsync(shared -> shared ? imageOr(rows, onApplyLane) : rows.get(), onApplyLane);
+    }
+
+    private CompletionStage<SnapshotSource> imageOr(
+            Supplier<CompletionStage<SnapshotSource>> rows, Executor onApplyLane) {
+        return prepare(new ImageSource(formats.images(), runtime.secureRandom().nextLong(), sources::remove))
+                .exceptionallyComposeAsync(
+                        failure -> {
+                            if (closed) {
+                                return CompletableFuture.failedStage(failure);
+                            }
+                            LOG.warn(
+                                    "cannot create a storage image, so the snapshot is sent as rows: {}",
+                                    failure.getMessage());
+                            return rows.get();
+                        },
+                        onApplyLane);
+    }
+
     /** Makes a frozen view readable as a snapshot, which closes the view. Apply lane; the stage completes on the snapshot lane. */
     public CompletionStage<SnapshotSource> write(StorageSnapshot view, AppliedState at) {
-        ViewSource source = new ViewSource(view, schema, at, sources::remove);
+        return prepare(new ViewSource(view, schema, at, sources::remove));
+    }
+
+    private CompletionStage<SnapshotSource> prepare(MeasuredSource source) {
         sources.add(source);
         CompletableFuture<SnapshotSource> measured = new CompletableFuture<>();
         measure(source, measured);
@@ -80,10 +141,10 @@ public final class Snapshots implements Component {
         return measured;
     }
 
-    private void measure(ViewSource source, CompletableFuture<SnapshotSource> measured) {
+    private void measure(MeasuredSource source, CompletableFuture<SnapshotSource> measured) {
         runtime.schedule(lane, Duration.ZERO, () -> {
             try {
-                if (source.measure(SLICE_BYTES)) {
+                if (source.measure()) {
                     measure(source, measured);
                 } else {
                     measured.complete(source);
@@ -113,19 +174,30 @@ public final class Snapshots implements Component {
             throw refuseForSpace(meta, usable);
         }
         onProblem.accept("");
-        current = new IncomingSnapshot(
-                meta,
-                runtime,
-                applyLane,
-                loading.pipelined(),
-                in -> loader.apply(new SnapshotReader(in, schema)),
-                meters);
+        current = new IncomingSnapshot(meta, runtime, applyLane, loading.pipelined(), in -> load(in, meta), meters);
         if (closed) {
             current.close();
             throw new IllegalStateException("this member is closing");
         }
         current.start();
         return current;
+    }
+
+    private LoadedRows load(InputStream arriving, SnapshotMeta meta) {
+        PushbackInputStream in = new PushbackInputStream(arriving, ImageHeader.MAGIC.length());
+        try {
+            if (!ImageHeader.isNext(in)) {
+                return loader.apply(new SnapshotReader(in, schema));
+            }
+            if (formats == null || !ImageHeader.matches(in, formats.images().format())) {
+                throw new DamagedSnapshotException(
+                        "it is an image of another storage format; the leader sends rows next");
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        LOG.info("loading the snapshot at entry {} as a storage image", meta.index());
+        return imageLoader.load(in, meta.index());
     }
 
     private IllegalStateException refuseForSpace(SnapshotMeta meta, long usable) {
@@ -154,7 +226,7 @@ public final class Snapshots implements Component {
     @Override
     public void close() {
         closed = true;
-        sources.forEach(ViewSource::close);
+        sources.forEach(MeasuredSource::close);
         if (current != null) {
             current.close();
         }

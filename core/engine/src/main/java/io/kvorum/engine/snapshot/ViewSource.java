@@ -2,7 +2,6 @@ package io.kvorum.engine.snapshot;
 
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.SnapshotMeta;
-import io.kvorum.spi.consensus.SnapshotSource;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.schema.Schema;
 import io.kvorum.state.snapshot.SnapshotChunk;
@@ -18,7 +17,7 @@ import java.util.function.Consumer;
  * A snapshot that is read straight from a frozen view of the storage. Receivers need the length and the checksum in advance, so a first
  * pass computes them and records where each chunk starts; a read then encodes its chunk again. Any thread.
  */
-final class ViewSource implements SnapshotSource {
+final class ViewSource implements MeasuredSource {
     /** Enough for a few members that are sent different positions at once. */
     private static final int CACHED_CHUNKS = 4;
 
@@ -47,10 +46,10 @@ final class ViewSource implements SnapshotSource {
         this.firstPass = new SnapshotWriter(view, schema);
     }
 
-    /** Continues the first pass for about this many bytes; returns false once it is complete. */
-    synchronized boolean measure(long bytes) {
+    @Override
+    public synchronized boolean measure() {
         requireOpen();
-        for (long until = length + bytes; length < until; ) {
+        for (long until = length + Snapshots.SLICE_BYTES; length < until; ) {
             SnapshotWriter.Piece piece = firstPass.next();
             if (piece == null) {
                 meta = new SnapshotMeta(at.index(), at.term(), at.membership(), length, firstPass.checksum());

@@ -9,13 +9,18 @@ import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.schema.ImagesDecorator;
+import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,7 +166,21 @@ public final class DeferringStorage extends StorageDecorator {
 
     @Override
     public LoadedRows load(SortedRows rows) {
-        LoadedRows loaded = backend.load(rows);
+        return guarded(backend.load(rows));
+    }
+
+    /** An image lacks the withheld batches, so its user must read its position in the log from its rows. */
+    @Override
+    public Optional<StorageImages> images() {
+        return backend.images().map(images -> new ImagesDecorator(images) {
+            @Override
+            public LoadedRows load(InputStream image, Function<SortedRows, WriteBatch> reader) {
+                return guarded(images.load(image, reader));
+            }
+        });
+    }
+
+    private LoadedRows guarded(LoadedRows loaded) {
         return new LoadedRows() {
             @Override
             public void install() {

@@ -18,7 +18,11 @@ public record AppliedRow(long index, long term, long wallMilliseconds) {
 
     /** What a storage holds. */
     public static AppliedRow read(StorageBackend backend) {
-        Bytes value = backend.get(EngineRows.FACTS, EngineRows.APPLIED);
+        return decode(backend.get(EngineRows.FACTS, EngineRows.APPLIED));
+    }
+
+    /** @param value null if the row does not exist */
+    public static AppliedRow decode(Bytes value) {
         if (value == null) {
             return NONE;
         }

@@ -9,9 +9,14 @@ import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.WriteBatch;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Any backend, with a mark that says which is the newest kind of row in it. A release that does not know that kind refuses the storage,
@@ -72,7 +77,37 @@ public final class MarkedStorage extends StorageDecorator {
     @Override
     public LoadedRows load(SortedRows rows) {
         Newest newest = new Newest(0, false);
-        LoadedRows loaded = backend.load(new RowsAndMark(rows, newest));
+        return marking(backend.load(new RowsAndMark(rows, newest)), newest);
+    }
+
+    @Override
+    public Optional<StorageImages> images() {
+        return backend.images().map(images -> new ImagesDecorator(images) {
+            @Override
+            public LoadedRows load(InputStream image, Function<SortedRows, WriteBatch> reader) {
+                Newest newest = new Newest(0, true);
+                return marking(images.load(image, rows -> replaceMark(rows, reader, newest)), newest);
+            }
+        });
+    }
+
+    /** Hides the sender's own rows from the reader, and returns a batch that replaces them with the mark for the other rows. */
+    private static WriteBatch replaceMark(SortedRows rows, Function<SortedRows, WriteBatch> reader, Newest newest) {
+        List<Bytes> local = new ArrayList<>();
+        WriteBatch batch = reader.apply(new FilteredRows(rows, row -> {
+            if (row.keyspace().equals(KEYSPACE)) {
+                local.add(row.key());
+                return false;
+            }
+            newest.add(row.keyspace(), row.key());
+            return true;
+        }));
+        local.forEach(key -> batch.delete(KEYSPACE, key));
+        newest.marked = true;
+        return batch.put(KEYSPACE, MARK, newest.mark());
+    }
+
+    private LoadedRows marking(LoadedRows loaded, Newest newest) {
         return new LoadedRows() {
             @Override
             public void install() {

@@ -8,7 +8,10 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.mvcc.HeapStorage;
+import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,5 +68,43 @@ final class MarkedStorageTest {
         storage.apply(new WriteBatch().put(EngineRows.FACTS, EngineRows.APPLIED, Bytes.utf8("1")));
         new MarkedStorage(storage, KINDS).apply(row(OLD));
         assertThat(held(storage)).isEqualTo(2);
+    }
+
+    @Test
+    void theSendersMarkInAnImageIsHiddenAndReplaced() {
+        WriteBatch sent = row(NEW).put(MarkedStorage.KEYSPACE, MARK, Bytes.wrap(new byte[] {0, 0, 0, 99}))
+                .put(MarkedStorage.KEYSPACE, Bytes.utf8("later"), Bytes.EMPTY);
+        MarkedStorage marked = new MarkedStorage(new FixedImageStorage(storage, sent), KINDS);
+        List<Bytes> read = new ArrayList<>();
+
+        marked.images()
+                .orElseThrow()
+                .load(InputStream.nullInputStream(), rows -> {
+                    while (rows.next()) {
+                        read.add(rows.key());
+                    }
+                    return new WriteBatch();
+                })
+                .install();
+
+        assertThat(read).containsExactly(sent.key(0));
+        assertThat(held(storage)).isEqualTo(7);
+        assertThat(storage.get(MarkedStorage.KEYSPACE, Bytes.utf8("later"))).isNull();
+        marked.apply(row(OLD));
+        assertThat(held(storage)).isEqualTo(7);
+    }
+
+    @Test
+    void anImageWithUnknownRowsOrOfAnotherEntryIsRejected() {
+        WriteBatch sent = new WriteBatch();
+        new AppliedRow(5, 1, 0).write(sent);
+        ReplicatedState state = ReplicatedState.open(new FixedImageStorage(storage, sent));
+        state.loadImage(InputStream.nullInputStream(), 5).close();
+
+        assertThatThrownBy(() -> state.loadImage(InputStream.nullInputStream(), 6))
+                .hasMessageContaining("is at entry 5");
+        sent.put(EngineRows.FACTS, Bytes.utf8("of a later release"), Bytes.EMPTY);
+        assertThatThrownBy(() -> state.loadImage(InputStream.nullInputStream(), 5))
+                .hasMessageContaining("unknown kind");
     }
 }

@@ -55,7 +55,7 @@ final class LargeValues {
     }
 
     /** Random bytes, of which none, half or all are replaced with a repeated one. */
-    private static Bytes value(int size, SplittableRandom random) {
+    static Bytes value(int size, SplittableRandom random) {
         byte[] value = new byte[size];
         random.nextBytes(value);
         Arrays.fill(value, 0, size / 2 * random.nextInt(3), (byte) 'x');

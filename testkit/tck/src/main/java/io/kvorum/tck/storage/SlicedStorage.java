@@ -9,10 +9,12 @@ import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.Slices;
 import java.util.List;
+import java.util.Optional;
 
 /** Hands every key, value and bound to the backend under test as {@link Slices} (STO-11). */
 final class SlicedStorage extends StorageDecorator {
@@ -65,6 +67,11 @@ final class SlicedStorage extends StorageDecorator {
     @Override
     public void replaceAll(SortedRows rows) {
         backend.replaceAll(new SlicedRows(rows));
+    }
+
+    @Override
+    public Optional<StorageImages> images() {
+        return backend.images();
     }
 
     private record SlicedSnapshot(StorageSnapshot snapshot) implements StorageSnapshot {

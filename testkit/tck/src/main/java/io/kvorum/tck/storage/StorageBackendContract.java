@@ -36,7 +36,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every storage backend does (STO-1 to STO-11). Extend it, name your factory, and run it.
+ * What every storage backend does (STO-1 to STO-14). Extend it, name your factory, and run it.
  *
  * <p>An instance serves one test; {@link #factory()} is called once for it. The checks against a model are jqwik
  * properties: JUnit's own life-cycle methods do not run around them.

@@ -2,6 +2,7 @@ package io.kvorum.tck.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
@@ -15,10 +16,11 @@ import io.kvorum.tck.BrokenRule;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** How all rows of a backend are replaced by others (STO-6): the part of {@link StorageBackendContract} about that. */
+/** How all rows of a backend are replaced by others (STO-6, STO-12 to STO-14): the part of {@link StorageBackendContract} about that. */
 @ExtendWith(BrokenRule.class)
 abstract class StorageReplacementContract {
     static final Executor OTHER_THREAD = task -> new Thread(task, "reader").start();
@@ -179,6 +181,38 @@ abstract class StorageReplacementContract {
                 loaded.install();
             }
             assertThat(session.rows()).isEqualTo(replacement);
+        }
+    }
+
+    @Test
+    void optional_sto12_anImageIsFrozenAndGivesTheSameRows() {
+        checkImages(ImageChecks::isFrozen);
+    }
+
+    @Test
+    void optional_sto12_anImageOpenedDuringWritesHoldsWholeBatches() {
+        checkImages(ImageChecks::holdsWholeBatches);
+    }
+
+    @Test
+    void optional_sto13_anImageIsInstalledTogetherWithTheReadersBatch() {
+        checkImages(ImageChecks::isInstalledWithBatch);
+    }
+
+    @Test
+    void optional_sto13_anAbandonedImageChangesNothing() {
+        checkImages(ImageChecks::canBeAbandoned);
+    }
+
+    @Test
+    void optional_sto14_aDamagedImageIsRejectedAndTheStorageStaysUsable() {
+        checkImages(ImageChecks::rejectsDamage);
+    }
+
+    private void checkImages(Consumer<ImageChecks> check) {
+        try (StorageSession session = session()) {
+            assumeTrue(session.backend().images().isPresent(), "the backend has no images");
+            check.accept(new ImageChecks(session, durable()));
         }
     }
 }

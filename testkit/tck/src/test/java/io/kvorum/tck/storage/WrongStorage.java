@@ -9,6 +9,7 @@ import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -146,6 +148,11 @@ final class WrongStorage implements StorageBackend {
     @Override
     public void replaceAll(SortedRows rows) {
         StorageBackend.super.replaceAll(rows);
+    }
+
+    @Override
+    public Optional<StorageImages> images() {
+        return backend.images();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.storage.mapdb.tree.Tree;
+import io.kvorum.storage.mapdb.value.ValueRecord;
 import java.io.IOException;
 import java.util.List;
 import org.mapdb.DB.TreeMapSink;
@@ -30,6 +31,16 @@ final class BulkLoad {
     /** Adds a row, and appends a large value to the target's value files, which must be its own. */
     void row(Keyspace keyspace, Bytes key, Bytes value) throws IOException {
         storedRow(keyspace, key, target.values().store(keyspace, key, value));
+        syncIfDue();
+    }
+
+    /** The same for a value that is already compressed. */
+    void row(Keyspace keyspace, Bytes key, ValueRecord record) throws IOException {
+        storedRow(keyspace, key, target.values().store(keyspace, record));
+        syncIfDue();
+    }
+
+    private void syncIfDue() throws IOException {
         if (target.values().unsyncedBytes() > VALUE_SYNC_BYTES) {
             target.values().sync();
         }

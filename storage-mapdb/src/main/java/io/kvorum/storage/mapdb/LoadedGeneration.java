@@ -1,15 +1,52 @@
 package io.kvorum.storage.mapdb;
 
+import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.StorageFullException;
+import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.storage.mapdb.disk.DiskFullException;
+import io.kvorum.storage.mapdb.tree.Damage;
+import java.io.IOException;
+import java.util.List;
 
 /** A store that was loaded and sealed, until it becomes the present one or is deleted. */
 final class LoadedGeneration implements LoadedRows {
     private final MapDbStorage storage;
     private Generation waiting;
 
-    LoadedGeneration(MapDbStorage storage, Generation waiting) {
+    /** The content of a new store. */
+    interface Content {
+        /** Adds all rows, and returns the changes to apply to them afterwards. */
+        WriteBatch addTo(BulkLoad load) throws IOException;
+    }
+
+    private LoadedGeneration(MapDbStorage storage, Generation waiting) {
         this.storage = storage;
         this.waiting = waiting;
+    }
+
+    /** Builds a durable store beside the current one. Any thread. */
+    static LoadedGeneration load(MapDbStorage storage, Content content) {
+        List<Keyspace> keyspaces = storage.usable().keyspaces();
+        Generation next = null;
+        try {
+            next = storage.newGeneration();
+            BulkLoad load = new BulkLoad(next, keyspaces);
+            WriteBatch changes = content.addTo(load);
+            load.finish();
+            storage.applyTo(next, changes);
+            next.adoptValues();
+            next.seal(storage.files());
+            return new LoadedGeneration(storage, next);
+        } catch (DiskFullException full) {
+            storage.discard(next);
+            throw new StorageFullException("loading rows failed: " + full.getMessage(), full);
+        } catch (IOException failed) {
+            throw storage.fail(Damage.ofFile("loading rows failed", failed));
+        } catch (RuntimeException failed) {
+            storage.discard(next);
+            throw failed;
+        }
     }
 
     @Override

@@ -74,6 +74,11 @@ final class MapDbSnapshot implements StorageSnapshot {
         }
     }
 
+    /** Resolves the references of {@link #scanStored}. */
+    ValueReader values() {
+        return values;
+    }
+
     /** Each is opened when it is asked for, so that a damaged one does not keep anybody from the others. */
     private synchronized Tree tree(Keyspace keyspace) {
         Tree opened = trees.get(keyspace);

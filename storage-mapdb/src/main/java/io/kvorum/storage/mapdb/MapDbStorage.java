@@ -14,6 +14,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -206,7 +208,7 @@ final class MapDbStorage implements StorageBackend {
         }
     }
 
-    private void applyTo(Generation generation, WriteBatch batch) {
+    void applyTo(Generation generation, WriteBatch batch) {
         Keyspace keyspace = null;
         Tree tree = null;
         ValueFiles values = generation.values();
@@ -361,24 +363,17 @@ final class MapDbStorage implements StorageBackend {
 
     @Override
     public LoadedRows load(SortedRows rows) {
-        List<Keyspace> keyspaces = usable().keyspaces();
-        Generation next = null;
-        try {
-            next = newGeneration();
-            BulkLoad load = new BulkLoad(next, keyspaces);
+        return LoadedGeneration.load(this, load -> {
             while (rows.next()) {
                 load.row(rows.keyspace(), rows.key(), rows.value());
             }
-            load.finish();
-            next.adoptValues();
-            next.seal(files);
-            return new LoadedGeneration(this, next);
-        } catch (IOException failed) {
-            throw fail(Damage.ofFile("loading rows failed", failed));
-        } catch (RuntimeException failed) {
-            discard(next);
-            throw failed;
-        }
+            return new WriteBatch();
+        });
+    }
+
+    @Override
+    public Optional<StorageImages> images() {
+        return Optional.of(new MapDbImages(this, context.keyspaces()));
     }
 
     /** Lets {@code loaded}, which is durable, take the place of the present store, whatever became of that since. */
@@ -387,7 +382,8 @@ final class MapDbStorage implements StorageBackend {
         try {
             usable();
             stopRebuild();
-            generations.prepareSwitch(loaded.directory());
+            commits.finish();
+            space.retry(() -> generations.prepareSwitch(loaded.directory()));
             install(loaded);
         } catch (IOException | RuntimeException failed) {
             throw fail(Damage.ofFile("replacing all rows failed", failed));

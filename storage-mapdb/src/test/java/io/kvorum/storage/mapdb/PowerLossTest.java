@@ -118,6 +118,12 @@ final class PowerLossTest {
                             acknowledged = applied;
                         }
                     }
+                    case 5 -> {
+                        if (random.nextInt(4) == 0) {
+                            ImagesTest.install(storage, ImagesTest.imageOf(storage));
+                            acknowledged = applied;
+                        }
+                    }
                     default -> {
                         // most batches are followed by the next one
                     }

@@ -92,7 +92,7 @@ public final class ValueFiles {
 
     /** Writer: returns what the tree must hold for a row, which is the value itself unless it was appended to a file. */
     public Bytes store(Keyspace keyspace, Bytes key, Bytes value) throws IOException {
-        if (thresholdBytes == 0 || value.length() < thresholdBytes || keyspace.size() != Keyspace.SizeClass.BULK) {
+        if (staysInTree(keyspace, value.length())) {
             return value;
         }
         Bytes name = Bytes.utf8(keyspace.name());
@@ -101,6 +101,15 @@ public final class ValueFiles {
             buffer = new byte[REUSED_BUFFER_BYTES];
         }
         return append(ValueRecord.encode(name, key, value, needed <= buffer.length ? buffer : new byte[needed]));
+    }
+
+    /** Writer: the same for a record of another store, whose threshold may differ. */
+    public Bytes store(Keyspace keyspace, ValueRecord record) throws IOException {
+        return staysInTree(keyspace, record.valueBytes()) ? record.value() : append(record);
+    }
+
+    private boolean staysInTree(Keyspace keyspace, int valueBytes) {
+        return thresholdBytes == 0 || valueBytes < thresholdBytes || keyspace.size() != Keyspace.SizeClass.BULK;
     }
 
     /** Writer: appends a record and returns the reference to it. A failure changes nothing. */

@@ -3,6 +3,7 @@ package io.kvorum.storage.mapdb.value;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageCorruptionException;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves references that were read from the tree after this reader was opened. Keeps their files until it is closed. Any thread. */
@@ -32,15 +33,28 @@ public final class ValueReader implements AutoCloseable {
 
     private Bytes resolve(Bytes key, Bytes stored) {
         ValueReference reference = ValueReference.decode(stored, marker);
-        if (reference == null) {
-            return stored;
-        }
+        return reference == null ? stored : read(key, reference).value();
+    }
+
+    /** The size of the record that {@code stored} refers to, without reading it; 0 if it is an ordinary value. */
+    public int recordBytes(Bytes stored) {
+        ValueReference reference = ValueReference.decode(stored, marker);
+        return reference == null ? 0 : reference.recordBytes();
+    }
+
+    /** The verified record that {@code stored} refers to, still compressed; {@code stored} itself if it is an ordinary value. */
+    public ByteBuffer encoded(Bytes key, Bytes stored) {
+        ValueReference reference = ValueReference.decode(stored, marker);
+        return reference == null ? stored.toByteBuffer() : read(key, reference).toByteBuffer();
+    }
+
+    private ValueRecord read(Bytes key, ValueReference reference) {
         try {
             ValueRecord record = directory.read(reference.file(), reference.position(), reference.recordBytes());
             if (!record.key().equals(key)) {
                 throw directory.damaged(reference.file(), reference.position(), "the record belongs to another row");
             }
-            return record.value();
+            return record;
         } catch (StorageCorruptionException damage) {
             throw readers.report(this, damage);
         }

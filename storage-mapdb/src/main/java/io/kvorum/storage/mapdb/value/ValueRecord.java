@@ -2,6 +2,7 @@ package io.kvorum.storage.mapdb.value;
 
 import io.kvorum.spi.Bytes;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Factory;
@@ -44,6 +45,12 @@ public final class ValueRecord {
     /** Wraps the first {@code length} bytes of {@code array}, at least a header. */
     ValueRecord(byte[] array, int length) {
         this.bytes = ByteBuffer.wrap(array, 0, length);
+    }
+
+    /** Copies a record that another store has encoded; empty if it does not match its checksum. */
+    public static Optional<ValueRecord> copyOf(Bytes encoded) {
+        return Optional.of(new ValueRecord(encoded.toByteArray(), encoded.length()))
+                .filter(record -> record.length() >= HEADER_BYTES && record.isIntact());
     }
 
     /** An upper bound for the size of the buffer that {@link #encode} needs. */
@@ -106,7 +113,8 @@ public final class ValueRecord {
         return Bytes.wrap(bytes.array(), HEADER_BYTES + bytes.getShort(NAME_SIZE), bytes.getShort(KEY_SIZE));
     }
 
-    Bytes value() {
+    /** The uncompressed value. */
+    public Bytes value() {
         int start = HEADER_BYTES + bytes.getShort(NAME_SIZE) + bytes.getShort(KEY_SIZE);
         int payload = length() - start;
         if (payload == valueBytes()) {

@@ -1,0 +1,114 @@
+package io.kvorum.storage.mapdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.storage.StorageImage;
+import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.storage.mapdb.disk.StorageSettings;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the contract cannot check about MapDB's images. {@link PowerLossTest} installs them too. */
+final class ImagesTest {
+    private static final List<Long> ROWS = LongStream.range(0, 800).boxed().toList();
+
+    @TempDir
+    Path directory;
+
+    static byte[] imageOf(StorageBackend storage) {
+        try (StorageImage image = storage.images().orElseThrow().open()) {
+            OptionalLong length = image.measure();
+            while (length.isEmpty()) {
+                length = image.measure();
+            }
+            byte[] bytes = new byte[(int) length.getAsLong()];
+            image.read(0, ByteBuffer.wrap(bytes));
+            return bytes;
+        }
+    }
+
+    static void install(StorageBackend storage, byte[] image) {
+        try (LoadedRows loaded = storage.images().orElseThrow().load(new ByteArrayInputStream(image), rows -> {
+            while (rows.next()) {
+                assertThat(rows.value()).isNotNull();
+            }
+            return new WriteBatch();
+        })) {
+            loaded.install();
+        }
+    }
+
+    private SimulatedStore sender() {
+        SimulatedStore sender = new SimulatedStore(new DiskFiles(), directory.resolve("sender"));
+        sender.put(ROWS);
+        return sender;
+    }
+
+    @Test
+    void onlyLiveValuesTravelAndTheyStayCompressed() throws IOException {
+        try (SimulatedStore sender = sender();
+                SimulatedStore receiver = new SimulatedStore(new DiskFiles(), directory.resolve("receiver"))) {
+            sender.delete(ROWS.subList(400, 800));
+            byte[] image = imageOf(sender.storage);
+            install(receiver.storage, image);
+
+            assertThat(image.length).isLessThan(400 * SimulatedStore.VALUE_BYTES * 6 / 10);
+            assertThat(receiver.valueFileBytes()).isBetween(image.length * 9L / 10, (long) image.length);
+            assertThat(receiver.rows()).isEqualTo(ROWS.subList(0, 400));
+        }
+    }
+
+    @Test
+    void aValueMayBeLargerThanAChunk() {
+        byte[] value = new byte[3 * MapDbImages.CHUNK_BYTES];
+        new SplittableRandom(1).nextBytes(value);
+        Bytes key = StorageMeasurement.key(1_000);
+        try (SimulatedStore store = sender()) {
+            store.storage.apply(new WriteBatch().put(RecordedBatches.ROWS, key, Bytes.wrap(value)));
+            install(store.storage, imageOf(store.storage));
+            assertThat(store.storage.get(RecordedBatches.ROWS, key)).isEqualTo(Bytes.wrap(value));
+        }
+    }
+
+    @Test
+    void aReceiverWithoutValueFilesKeepsFormat1() throws IOException {
+        Config config = Config.builder(StorageSettings.KEYS)
+                .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 0L)
+                .build();
+        try (SimulatedStore sender = sender();
+                SimulatedStore receiver = new SimulatedStore(new DiskFiles(), directory.resolve("receiver"), config)) {
+            install(receiver.storage, imageOf(sender.storage));
+
+            assertThat(receiver.rows()).isEqualTo(ROWS);
+            assertThat(receiver.valueFiles()).isEmpty();
+        }
+    }
+
+    @Test
+    void aDamagedValueFileIsNotSent() throws IOException {
+        try (SimulatedStore sender = sender()) {
+            Path file = sender.valueFiles().get(0);
+            byte[] content = Files.readAllBytes(file);
+            content[100] ^= 1;
+            Files.write(file, content);
+
+            assertThatThrownBy(() -> imageOf(sender.storage)).isInstanceOf(StorageCorruptionException.class);
+        }
+    }
+}

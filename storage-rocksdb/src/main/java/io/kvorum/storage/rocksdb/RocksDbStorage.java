@@ -13,6 +13,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -119,6 +121,20 @@ final class RocksDbStorage implements StorageBackend {
             open.add(store);
         }
         return store;
+    }
+
+    /** Opens the files of an image as a store, which is closed with the storage at the latest. Thread-safe. */
+    Store openImage(Path directory, boolean readOnly) throws RocksDBException {
+        synchronized (open) {
+            if (closed) {
+                throw new StorageException("the storage is closed", null);
+            }
+            List<Keyspace> keyspaces = current.keyspaces();
+            return opened(
+                    readOnly
+                            ? Store.openReadOnly(directory, memory, health, keyspaces)
+                            : Store.open(directory, memory, health, keyspaces));
+        }
     }
 
     /** Enters and returns the current store; the caller must call {@link Store#leave}. Thread-safe. */
@@ -243,14 +259,25 @@ final class RocksDbStorage implements StorageBackend {
         }
     }
 
+    @Override
+    public Optional<StorageImages> images() {
+        return Optional.of(new RocksDbImages(this, generations, health, current.keyspaces(), context.keyspaces()));
+    }
+
     private static void fill(Store store, SortedRows rows) {
         WriteBatch batch = new WriteBatch();
         while (rows.next()) {
             batch.put(rows.keyspace(), rows.key(), rows.value());
             if (batch.bytes() >= LOAD_BATCH_BYTES || batch.size() >= LOAD_BATCH_ROWS) {
                 write(store, batch);
+                batch.clear();
             }
         }
+        finish(store, batch);
+    }
+
+    /** Applies the last batch of a load, and makes the store durable. */
+    static void finish(Store store, WriteBatch batch) {
         write(store, batch);
         store.require();
         try {
@@ -267,7 +294,6 @@ final class RocksDbStorage implements StorageBackend {
         } finally {
             store.leave();
         }
-        batch.clear();
     }
 
     /** Lets {@code loaded}, which is durable, take the place of the present store. */
@@ -288,7 +314,11 @@ final class RocksDbStorage implements StorageBackend {
         }
         Store old = current;
         current = loaded;
-        // Closing waits for RocksDB's background work, which must not block the writer
+        retire(old);
+    }
+
+    /** Closes and deletes a store after its last reader. Closing waits for RocksDB's background work, which must not block the caller. */
+    void retire(Store old) {
         Runnable end = () -> old.retire(() -> forget(old));
         if (!mergeLane.offer(end)) {
             end.run();

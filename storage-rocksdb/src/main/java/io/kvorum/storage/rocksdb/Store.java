@@ -82,7 +82,13 @@ final class Store {
     /** Creates an empty store. */
     static Store create(Path directory, StoreMemory memory, Health health, List<Keyspace> keyspaces)
             throws RocksDBException {
-        return open(directory, new StoreOptions(memory, true), health, keyspaces);
+        return open(directory, new StoreOptions(memory, true), health, keyspaces, false);
+    }
+
+    /** Opens a checkpoint without changing its files. */
+    static Store openReadOnly(Path directory, StoreMemory memory, Health health, List<Keyspace> keyspaces)
+            throws RocksDBException {
+        return open(directory, new StoreOptions(memory, false), health, keyspaces, true);
     }
 
     /**
@@ -113,10 +119,11 @@ final class Store {
                         + " is required. Use the release and plug-ins that wrote this directory");
             }
         }
-        return open(directory, new StoreOptions(memory, false), health, keyspaces);
+        return open(directory, new StoreOptions(memory, false), health, keyspaces, false);
     }
 
-    private static Store open(Path directory, StoreOptions options, Health health, List<Keyspace> keyspaces)
+    private static Store open(
+            Path directory, StoreOptions options, Health health, List<Keyspace> keyspaces, boolean readOnly)
             throws RocksDBException {
         try {
             List<ColumnFamilyDescriptor> families = new ArrayList<>();
@@ -125,7 +132,9 @@ final class Store {
                 families.add(new ColumnFamilyDescriptor(Column.storedName(keyspace), options.of(keyspace)));
             }
             List<ColumnFamilyHandle> handles = new ArrayList<>();
-            RocksDB database = RocksDB.open(options.database(), directory.toString(), families, handles);
+            RocksDB database = readOnly
+                    ? RocksDB.openReadOnly(options.database(), directory.toString(), families, handles)
+                    : RocksDB.open(options.database(), directory.toString(), families, handles);
             return new Store(directory, health, options, database, keyspaces, handles);
         } catch (RocksDBException | RuntimeException failed) {
             options.close();

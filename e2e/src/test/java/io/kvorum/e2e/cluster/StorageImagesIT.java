@@ -1,0 +1,131 @@
+package io.kvorum.e2e.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.MemberAddRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.e2e.Requests;
+import io.kvorum.e2e.SmallDisk;
+import io.kvorum.server.process.ChosenParts;
+import io.kvorum.testing.Await;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Learners catch up by a storage image if they can, and otherwise by rows. */
+final class StorageImagesIT {
+    private static final String LOADING_IMAGE = "as a storage image";
+    private static final String FAILED = "cannot load the snapshot";
+
+    @TempDir
+    Path directory;
+
+    /** The free space admits the compressed image, but not MapDB's uncompressed tree, or RocksDB's reserve for a flush. */
+    @ParameterizedTest
+    @CsvSource({
+        "mapdb, 8000000, --storage-mapdb-value-file-threshold-bytes=0",
+        "rocksdb, 900000, --storage-rocksdb-compression=none"
+    })
+    void anImageSurvivesAKillAndRowsFollowOneThatDidNotFit(String storage, long freeBytes, String uncompressed) {
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("full").resolve("data"), 200);
+                TestCluster cluster = TestCluster.start(directory, 1, flags(storage))) {
+            ClusterMember healthy = addLearner(cluster, "healthy", storage);
+            ClusterMember full = addLearner(cluster, "full", storage);
+            write(cluster.member(1));
+
+            healthy.launch(cluster.initialCluster(), "existing");
+            awaitSameKeys(cluster, healthy);
+            assertThat(healthy.process().log()).containsOnlyOnce(LOADING_IMAGE).doesNotContain(FAILED);
+            healthy.process().kill();
+            cluster.member(1).client().put("while", "it was down");
+            healthy.launch(cluster.initialCluster(), "existing");
+
+            disk.occupy(disk.freeBytes() - freeBytes);
+            full.launch(cluster.initialCluster(), "existing", "--wal-dir=wal", uncompressed);
+            Await.until(
+                    full.process()::log,
+                    () -> full.process().log().contains(FAILED)
+                            || !full.process().isAlive());
+            disk.makeRoom();
+            awaitSameKeys(cluster, full);
+            assertThat(full.process().log()).containsOnlyOnce(LOADING_IMAGE).containsPattern(FAILED + ".* space");
+
+            awaitSameKeys(cluster, healthy);
+            assertThat(healthy.process().log()).doesNotContain("installing the leader's snapshot");
+        }
+    }
+
+    @Test
+    void aMemberWithAnotherStorageGetsRowsAtOnce() {
+        try (TestCluster cluster = TestCluster.start(directory, 1, flags("mapdb"))) {
+            ClusterMember other = addLearner(cluster, "other", "rocksdb");
+            write(cluster.member(1));
+
+            other.launch(cluster.initialCluster(), "existing");
+
+            awaitSameKeys(cluster, other);
+            assertThat(other.process().log())
+                    .contains("installing the leader's snapshot")
+                    .doesNotContain(LOADING_IMAGE, FAILED);
+        }
+    }
+
+    private static String[] flags(String storage) {
+        List<String> flags = new ArrayList<>(List.of(
+                "--storage=" + storage,
+                "--max-learners=2",
+                "--warm-up=0s",
+                "--strict-reconfig-check=false",
+                "--snapshot-count=10",
+                "--snapshot-catchup-entries=1"));
+        ChosenParts.pluginFolder("storage", storage).ifPresent(folder -> flags.add("--plugin-dir=" + folder));
+        return flags.toArray(String[]::new);
+    }
+
+    private static ClusterMember addLearner(TestCluster cluster, String name, String storage) {
+        ClusterMember learner = cluster.prepare(name, flags(storage));
+        cluster.member(1)
+                .client()
+                .cluster()
+                .memberAdd(MemberAddRequest.newBuilder()
+                        .addPeerURLs(learner.peerUrl())
+                        .setIsLearner(true)
+                        .build());
+        return learner;
+    }
+
+    /** Writes 12 MB that compress to almost nothing, and enough entries for the log to be released. */
+    private static void write(ClusterMember leader) {
+        for (int i = 0; i < 80; i++) {
+            leader.client().put("key" + i % 70, i % 2 == 0 ? "x".repeat(300_000) + i : "small" + i);
+        }
+        // A physical compaction returns when the storage is flushed.
+        leader.client()
+                .kv()
+                .compact(CompactionRequest.newBuilder()
+                        .setRevision(75)
+                        .setPhysical(true)
+                        .build());
+    }
+
+    private static void awaitSameKeys(TestCluster cluster, ClusterMember learner) {
+        learner.process().awaitServing();
+        learner.awaitStatus();
+        for (int i = 0; i < 70; i++) {
+            RangeRequest range =
+                    Requests.range("key" + i, "").setSerializable(true).build();
+            assertThat(learner.client()
+                            .kv()
+                            .range(range)
+                            .getKvs(0)
+                            .equals(cluster.member(1).client().kv().range(range).getKvs(0)))
+                    .as("key %d on %s", i, learner.name())
+                    .isTrue();
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.kvorum.storage.rocksdb;
+
+import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.SortedRows;
+import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImage;
+import io.kvorum.spi.storage.StorageImages;
+import io.kvorum.spi.storage.WriteBatch;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.function.Function;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Copies a store as the files of a checkpoint. Both sides keep them in a directory from {@link Generations}, so the next start deletes what
+ * a crash leaves.
+ *
+ * @param stored all column families, including those that another release has left
+ * @param declared the keyspaces in use
+ */
+record RocksDbImages(
+        RocksDbStorage storage, Generations generations, Health health, List<Keyspace> stored, List<Keyspace> declared)
+        implements StorageImages {
+    /** Must change with the layout of {@link ImageFile}. */
+    private static final int VERSION = 1;
+
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    /** Written between two syncs, so that the log's syncs do not queue behind a whole file. A multiple of the buffer's size. */
+    private static final long SYNC_BYTES = 8 << 20;
+
+    @Override
+    public String format() {
+        return "rocksdb " + VERSION + " " + RocksDB.rocksdbVersion() + " "
+                + stored.stream().map(Column::form).sorted().toList();
+    }
+
+    @Override
+    public StorageImage open() {
+        try {
+            Path directory = generations.allocate();
+            try {
+                // RocksDB insists on creating the directory
+                Files.delete(directory);
+                createCheckpoint(directory);
+                return new CheckpointImage(storage, ImageFile.in(directory), storage.openImage(directory, true));
+            } catch (IOException | RocksDBException | RuntimeException failed) {
+                Generations.delete(directory);
+                throw failed;
+            }
+        } catch (IOException | RocksDBException failed) {
+            // If the store itself has failed, its next write reports that
+            throw new StorageException("cannot create a RocksDB checkpoint: " + failed.getMessage(), failed);
+        }
+    }
+
+    /** Flushes all column families atomically first. */
+    private void createCheckpoint(Path directory) throws RocksDBException {
+        Store store = storage.hold();
+        try (Checkpoint checkpoint = Checkpoint.create(store.database())) {
+            store.requireSpaceForFlush();
+            checkpoint.createCheckpoint(directory.toString());
+        } finally {
+            store.leave();
+        }
+    }
+
+    @Override
+    public LoadedRows load(InputStream image, Function<SortedRows, WriteBatch> reader) {
+        storage.hold().leave();
+        Store store = receive(image);
+        try (StoreRows rows = new StoreRows(store, declared)) {
+            verify(store);
+            RocksDbStorage.finish(store, reader.apply(rows));
+            return new LoadedStore(storage, store);
+        } catch (RuntimeException failed) {
+            storage.discard(store);
+            throw failed;
+        }
+    }
+
+    private Store receive(InputStream image) {
+        List<ImageFile> files = ImageFile.decode(image);
+        try {
+            Path directory = generations.allocate();
+            try {
+                for (ImageFile file : files) {
+                    receive(image, file, directory);
+                }
+                Generations.sync(directory);
+                return storage.openImage(directory, false);
+            } catch (IOException | RocksDBException | RuntimeException failed) {
+                Generations.delete(directory);
+                throw failed;
+            }
+        } catch (IOException failed) {
+            throw health.fail("cannot store the files of a snapshot", failed);
+        } catch (RocksDBException failed) {
+            throw rejected(failed);
+        }
+    }
+
+    private static void receive(InputStream image, ImageFile file, Path directory) throws IOException {
+        Path path = directory.resolve(file.name());
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            for (long written = 0; written < file.bytes(); ) {
+                ByteBuffer part = ImageFile.read(image, buffer, (int) Math.min(buffer.length, file.bytes() - written));
+                while (part.hasRemaining()) {
+                    written += channel.write(part);
+                }
+                if (written % SYNC_BYTES == 0) {
+                    channel.force(false);
+                }
+            }
+            channel.force(true);
+        }
+        if (file.isManifest()) {
+            if (!ImageFile.of(path).equals(file)) {
+                throw ImageFile.damaged(file.name() + " does not match its checksum");
+            }
+            Generations.write(directory.resolve("CURRENT"), file.name() + "\n");
+        }
+    }
+
+    /** Must precede the first read, which would report damage as this member's own, and would not cover the filter blocks. */
+    private void verify(Store store) {
+        store.require();
+        try {
+            store.database().verifyChecksum();
+        } catch (RocksDBException failed) {
+            throw rejected(failed);
+        } finally {
+            store.leave();
+        }
+    }
+
+    private StorageException rejected(RocksDBException failed) {
+        return SpaceWait.isLackOfSpace(failed)
+                ? health.fail("cannot open the files of a snapshot", failed)
+                : ImageFile.damaged(String.valueOf(failed.getMessage()));
+    }
+}

@@ -1,7 +1,9 @@
 package io.kvorum.spi.storage;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.Experimental;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -72,6 +74,7 @@ public interface StorageBackend extends AutoCloseable {
      * <p>Thread: any one, beside the writer and readers; one load at a time, and none when the writer calls {@link #close}.
      * Blocks for as long as it takes: the writer goes on meanwhile.
      *
+     * @throws StorageFullException if the disk has no space for them
      * @throws StorageException if they could not be written
      */
     LoadedRows load(SortedRows rows);
@@ -81,6 +84,12 @@ public interface StorageBackend extends AutoCloseable {
         try (LoadedRows loaded = load(rows)) {
             loaded.install();
         }
+    }
+
+    /** A faster way to copy all rows to a storage of the same format; empty if there is none. Constant while open. Any thread. */
+    @Experimental
+    default Optional<StorageImages> images() {
+        return Optional.empty();
     }
 
     /**

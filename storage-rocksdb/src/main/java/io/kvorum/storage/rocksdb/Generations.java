@@ -117,12 +117,19 @@ final class Generations {
         return directory;
     }
 
-    /** Makes the store in {@code directory} the active one. The switch is durable, and atomic across a crash. */
+    /** Writes the file that {@link #switchTo} needs disk space for. May be repeated after a failure. */
+    synchronized void prepareSwitch(Path directory) throws IOException {
+        write(root.resolve(CURRENT_NEXT), directory.getFileName() + "\n");
+    }
+
+    /** Makes the prepared store in {@code directory} the active one. The switch is durable, and atomic across a crash. */
     synchronized void switchTo(Path directory) throws IOException {
-        Path next = root.resolve(CURRENT_NEXT);
-        write(next, directory.getFileName() + "\n");
         sync(root);
-        Files.move(next, root.resolve(CURRENT), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(
+                root.resolve(CURRENT_NEXT),
+                root.resolve(CURRENT),
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
         sync(root);
         current = Long.parseLong(directory.getFileName().toString().substring(PREFIX.length()));
         markUsed();
@@ -141,7 +148,7 @@ final class Generations {
         return root.resolve(PREFIX + of);
     }
 
-    private static void write(Path file, String content) throws IOException {
+    static void write(Path file, String content) throws IOException {
         Files.deleteIfExists(file);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.US_ASCII));
@@ -153,7 +160,7 @@ final class Generations {
     }
 
     /** Syncs a directory's entries, if the platform supports that. */
-    private static void sync(Path directory) throws IOException {
+    static void sync(Path directory) throws IOException {
         if (isPosix(directory)) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);

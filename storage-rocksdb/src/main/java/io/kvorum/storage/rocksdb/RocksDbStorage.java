@@ -13,6 +13,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
@@ -21,10 +22,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -47,6 +50,7 @@ final class RocksDbStorage implements StorageBackend {
     private final Generations generations;
     private final StoreMemory memory;
     private final Health health;
+    private final SpaceWait space;
     private final Lane flushLane;
     private final Lane mergeLane;
     private final Scrub scrub;
@@ -63,6 +67,7 @@ final class RocksDbStorage implements StorageBackend {
         this.context = context;
         this.generations = new Generations(context.directory());
         this.health = new Health(context.runtime());
+        this.space = new SpaceWait(context.directory());
         this.memory = new StoreMemory(settings);
         this.flushLane = context.runtime().lane("storage-flush", 16);
         this.mergeLane = context.runtime().lane("storage-rebuild", 4, LaneKind.BACKGROUND);
@@ -91,6 +96,7 @@ final class RocksDbStorage implements StorageBackend {
         Store store;
         if (present == null) {
             store = create(context.keyspaces());
+            generations.prepareSwitch(store.directory());
             generations.switchTo(store.directory());
         } else {
             store = opened(Store.open(present, memory, health, context.keyspaces()));
@@ -101,7 +107,13 @@ final class RocksDbStorage implements StorageBackend {
     }
 
     private Store create(List<Keyspace> keyspaces) throws IOException, RocksDBException {
-        return opened(Store.create(generations.allocate(), memory, health, keyspaces));
+        Path directory = generations.allocate();
+        try {
+            return opened(Store.create(directory, memory, health, keyspaces));
+        } catch (RocksDBException failed) {
+            Generations.delete(directory);
+            throw failed;
+        }
     }
 
     private Store opened(Store store) {
@@ -109,6 +121,20 @@ final class RocksDbStorage implements StorageBackend {
             open.add(store);
         }
         return store;
+    }
+
+    /** Opens the files of an image as a store, which is closed with the storage at the latest. Thread-safe. */
+    Store openImage(Path directory, boolean readOnly) throws RocksDBException {
+        synchronized (open) {
+            if (closed) {
+                throw new StorageException("the storage is closed", null);
+            }
+            List<Keyspace> keyspaces = current.keyspaces();
+            return opened(
+                    readOnly
+                            ? Store.openReadOnly(directory, memory, health, keyspaces)
+                            : Store.open(directory, memory, health, keyspaces));
+        }
     }
 
     /** Enters and returns the current store; the caller must call {@link Store#leave}. Thread-safe. */
@@ -135,12 +161,19 @@ final class RocksDbStorage implements StorageBackend {
 
     @Override
     public void apply(WriteBatch batch) {
-        Store store = hold();
-        try {
-            store.apply(batch);
-        } finally {
-            store.leave();
-        }
+        writeWhenSpaceAllows(store -> store.apply(batch));
+    }
+
+    /** Does not hold the store while it waits, so that the store can be replaced or closed. */
+    private void writeWhenSpaceAllows(Consumer<Store> write) {
+        space.retry(() -> {
+            Store store = hold();
+            try {
+                write.accept(store);
+            } finally {
+                store.leave();
+            }
+        });
     }
 
     @Override
@@ -156,12 +189,7 @@ final class RocksDbStorage implements StorageBackend {
 
     private void flush(CompletableFuture<Void> stage) {
         try {
-            Store store = hold();
-            try {
-                store.flush();
-            } finally {
-                store.leave();
-            }
+            writeWhenSpaceAllows(Store::flush);
         } catch (RuntimeException failed) {
             stage.completeExceptionally(failed);
             return;
@@ -218,7 +246,7 @@ final class RocksDbStorage implements StorageBackend {
         try {
             next = create(keyspaces);
         } catch (IOException failed) {
-            throw health.fail(new StorageException("cannot load the rows of a snapshot: " + failed, failed));
+            throw health.fail("cannot load the rows of a snapshot", failed);
         } catch (RocksDBException failed) {
             throw health.fail("cannot load the rows of a snapshot", failed);
         }
@@ -231,14 +259,25 @@ final class RocksDbStorage implements StorageBackend {
         }
     }
 
+    @Override
+    public Optional<StorageImages> images() {
+        return Optional.of(new RocksDbImages(this, generations, health, current.keyspaces(), context.keyspaces()));
+    }
+
     private static void fill(Store store, SortedRows rows) {
         WriteBatch batch = new WriteBatch();
         while (rows.next()) {
             batch.put(rows.keyspace(), rows.key(), rows.value());
             if (batch.bytes() >= LOAD_BATCH_BYTES || batch.size() >= LOAD_BATCH_ROWS) {
                 write(store, batch);
+                batch.clear();
             }
         }
+        finish(store, batch);
+    }
+
+    /** Applies the last batch of a load, and makes the store durable. */
+    static void finish(Store store, WriteBatch batch) {
         write(store, batch);
         store.require();
         try {
@@ -255,13 +294,19 @@ final class RocksDbStorage implements StorageBackend {
         } finally {
             store.leave();
         }
-        batch.clear();
     }
 
     /** Lets {@code loaded}, which is durable, take the place of the present store. */
     void replaceBy(Store loaded) {
         hold().leave();
         cancelMerge();
+        space.retry(() -> {
+            try {
+                generations.prepareSwitch(loaded.directory());
+            } catch (IOException failed) {
+                throw health.fail("cannot install the loaded rows", failed);
+            }
+        });
         try {
             generations.switchTo(loaded.directory());
         } catch (IOException failed) {
@@ -269,7 +314,11 @@ final class RocksDbStorage implements StorageBackend {
         }
         Store old = current;
         current = loaded;
-        // Closing waits for RocksDB's background work, which must not block the writer
+        retire(old);
+    }
+
+    /** Closes and deletes a store after its last reader. Closing waits for RocksDB's background work, which must not block the caller. */
+    void retire(Store old) {
         Runnable end = () -> old.retire(() -> forget(old));
         if (!mergeLane.offer(end)) {
             end.run();
@@ -297,7 +346,7 @@ final class RocksDbStorage implements StorageBackend {
 
     @Override
     public CompletionStage<Void> defragment() {
-        // A write that fails for lack of space makes RocksDB unusable, so the worst case must fit: a copy of all files.
+        // A compaction that fills the disk stalls the writer, so the worst case must fit: a copy of all files.
         long needed = stats().onDisk() + DEFRAGMENT_RESERVE_BYTES;
         Path directory = context.directory();
         if (merge.get() == null && DiskSpace.usableBytes(directory) < needed) {
@@ -350,6 +399,7 @@ final class RocksDbStorage implements StorageBackend {
     @Override
     public void close() {
         closed = true;
+        space.close();
         scrub.close();
         errors.close();
         cancelMerge();

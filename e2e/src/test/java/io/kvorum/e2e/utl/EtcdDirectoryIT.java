@@ -12,6 +12,7 @@ import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.utl.migrate.Migration;
 import java.io.File;
@@ -100,6 +101,11 @@ final class EtcdDirectoryIT {
     private Migration.Result migrateWhile(Runnable action) throws IOException {
         MemberFiles server = MemberFiles.ofServer();
         MemberFiles intercepted = new MemberFiles() {
+            @Override
+            public ServiceLookup services() {
+                return server.services();
+            }
+
             @Override
             public StoppedMember open(Place place, Access access) {
                 return server.open(place, access);

@@ -70,7 +70,7 @@ final class LostSegmentTest {
                         try {
                             Object result = method.invoke(real, arguments);
                             crashes.add(DirectoryCopy.of(directory()));
-                            return result;
+                            return result instanceof SegmentFiles ? proxy : result;
                         } catch (InvocationTargetException failure) {
                             throw failure.getCause();
                         }

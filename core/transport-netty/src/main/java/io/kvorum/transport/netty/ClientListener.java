@@ -127,7 +127,7 @@ public final class ClientListener implements AutoCloseable {
                 .group(loops.group())
                 .channel(loops.serverChannelType(socket.address().address()))
                 .option(ChannelOption.SO_BACKLOG, 4_096)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, loops.acceptBatches())
+                .option(ChannelOption.RECVBUF_ALLOCATOR, loops.acceptBatches(settings.acceptBatchMax()))
                 .handler(counter)
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override

@@ -82,10 +82,10 @@ public final class EventLoops implements AutoCloseable {
      * Lets a server socket accept several connections per iteration of its event loop. Netty's epoll transport otherwise accepts only one,
      * so each new client would wait for a round of requests from all connected clients.
      */
-    RecvByteBufAllocator acceptBatches() {
+    RecvByteBufAllocator acceptBatches(int sizeMax) {
         return new ServerChannelRecvByteBufAllocator()
                 .respectMaybeMoreData(false)
-                .maxMessagesPerRead(epoll ? EPOLL_ACCEPTS_MAX : NIO_ACCEPTS_MAX);
+                .maxMessagesPerRead(Math.min(sizeMax, epoll ? EPOLL_ACCEPTS_MAX : NIO_ACCEPTS_MAX));
     }
 
     /** An address as the channels of this platform take it. */

@@ -27,4 +27,9 @@ record ListenerSettings(
                 Math.max(1, Math.min(NEWCOMERS_MAX, connections / 2)),
                 Duration.ofSeconds(10));
     }
+
+    /** Small enough that a connection gets several iterations of the event loop before later ones can push it out. */
+    int acceptBatchMax() {
+        return Math.max(1, newcomersMax / 8);
+    }
 }

@@ -22,7 +22,7 @@ final class WarmUpIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " --storage=memory --consensus=single --client-transports=grpc-direct"})
+    @ValueSource(strings = {"", " --storage=memory --wal=memory --client-transports=grpc-direct"})
     void aServerThatNobodyCallsWarmsUpWithDataOfItsOwn(String plugins) {
         Path data = directory.resolve("default.etcd/member/warm-up");
         try (ServerProcess server = ServerProcess.in(directory, (LONG_ENOUGH + plugins).split(" "))

@@ -1,0 +1,20 @@
+package io.kvorum.benchmarks.check;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** Produces one section of the plug-in report. An implementation declares its own options as picocli fields. */
+public interface Check {
+    /** The name that selects this check with {@code --checks}, such as {@code power-cuts}. */
+    String name();
+
+    /** The heading of the section. */
+    String title();
+
+    /**
+     * Runs the check. A fault of the plug-in belongs in the section; an exception means that the check could not be completed.
+     *
+     * @param progress receives one short line at least every 30 seconds
+     */
+    Section run(Subject subject, Consumer<String> progress) throws IOException, InterruptedException;
+}

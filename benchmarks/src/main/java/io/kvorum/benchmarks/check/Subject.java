@@ -1,0 +1,31 @@
+package io.kvorum.benchmarks.check;
+
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The servers of a report.
+ *
+ * @param baseline has the default plug-ins, and is used only to compare performance
+ * @param candidates are judged; a generated project has one
+ * @param commandLine turns options of the report into a shell command that runs it with them
+ */
+public record Subject(ServerCommand baseline, List<ServerCommand> candidates, UnaryOperator<String> commandLine) {
+    public Subject {
+        candidates = List.copyOf(candidates);
+    }
+
+    /** The baseline, followed by the candidates that differ from it. */
+    public List<ServerCommand> servers() {
+        List<ServerCommand> servers = new ArrayList<>(List.of(baseline));
+        candidates.stream().filter(candidate -> !candidate.equals(baseline)).forEach(servers::add);
+        return servers;
+    }
+
+    /** The shell command that repeats one check with further options. */
+    public String replayCommand(Check check, String options) {
+        return commandLine.apply(("--checks=" + check.name() + " " + options).strip());
+    }
+}

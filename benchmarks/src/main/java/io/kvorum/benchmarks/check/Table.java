@@ -1,0 +1,35 @@
+package io.kvorum.benchmarks.check;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A table of results. Each row has one cell per heading. */
+public record Table(String title, List<String> headings, List<List<Cell>> rows) {
+    /**
+     * A cell of a table.
+     *
+     * @param rounds the measured value of each round, for the JSON file; empty unless the text is a measurement
+     */
+    public record Cell(String text, List<Double> rounds) {
+        public static Cell of(Object text) {
+            return new Cell(text.toString(), List.of());
+        }
+    }
+
+    /** A row without measurements. */
+    public static List<Cell> row(Object... texts) {
+        return Stream.of(texts).map(Cell::of).toList();
+    }
+
+    /** The table in Markdown, without its title. */
+    public String markdown() {
+        StringBuilder table = new StringBuilder(line(headings) + line(Collections.nCopies(headings.size(), "---")));
+        rows.forEach(row -> table.append(line(row.stream().map(Cell::text).toList())));
+        return table.toString();
+    }
+
+    private static String line(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+}

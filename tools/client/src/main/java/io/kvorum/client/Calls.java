@@ -248,8 +248,10 @@ final class Calls implements AutoCloseable {
         if (failures % members != 0) {
             return !deadline.passed();
         }
+        // An election does not show that the endpoint is unavailable.
+        boolean retries = settings.persistent() || failure.is(ErrorCode.LEADER_CHANGED);
         // Certificates do not change within seconds.
-        if (!settings.persistent() || failure.getCause() instanceof SSLException) {
+        if (!retries || failure.getCause() instanceof SSLException) {
             return false;
         }
         long pause = FIRST_PAUSE << Math.min(4, failures / members - 1);

@@ -120,7 +120,8 @@ public final class ClientBuilder {
     }
 
     /**
-     * If true, the default, calls that are safe to retry are retried until the timeout. If false, each endpoint is tried once.
+     * If true, the default, calls that are safe to retry are retried until the timeout. If false, each endpoint is tried once,
+     * unless a leader change interrupts the call.
      */
     public ClientBuilder persistent(boolean untilTimeout) {
         persistent = untilTimeout;

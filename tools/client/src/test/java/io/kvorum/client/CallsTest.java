@@ -107,6 +107,23 @@ class CallsTest {
     }
 
     @Test
+    void aClientThatFailsFastStillRetriesAReadAfterALeaderChange() {
+        first.on("Range", call -> {
+            first.on("Range", RangeResponse.getDefaultInstance());
+            call.fail(14, "etcdserver: leader changed");
+        });
+        try (EtcdClient failFast =
+                EtcdClient.to(List.of(first.endpoint())).persistent(false).build()) {
+            assertThat(failFast.get("a")).isEmpty();
+            assertThat(first.count("Range")).isEqualTo(2);
+
+            first.on("Range", call -> call.fail(14, "etcdserver: no leader"));
+            assertThat(failed(() -> failFast.get("a"))).hasMessageContaining("no leader");
+            assertThat(first.count("Range")).isEqualTo(3);
+        }
+    }
+
+    @Test
     void aReadAtASilentMemberLeavesTimeForAnother() {
         first.on("Range", call -> {});
 

@@ -181,6 +181,7 @@
     <japicmp.version>0.27.0</japicmp.version>
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <jedis.version>8.0.2</jedis.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jetcd-test.version>0.8.6</jetcd-test.version>
     <testcontainers.version>2.0.1</testcontainers.version>
@@ -786,6 +787,11 @@
         <groupId>io.opentelemetry.proto</groupId>
         <artifactId>opentelemetry-proto</artifactId>
         <version>${opentelemetry-proto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>redis.clients</groupId>
+        <artifactId>jedis</artifactId>
+        <version>${jedis.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>

@@ -243,6 +243,11 @@
     </dependency>
     <!-- A client program as users write it. It runs on the same Netty and gRPC as the server -->
     <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
       <scope>test</scope>

@@ -15,11 +15,11 @@
   <description>Makes a project for a transport for clients, with its contract tests.</description>
 
   <properties>
-    <example.name>line</example.name>
-    <example.prefix>Line</example.prefix>
-    <example.sources>LinePlugin.java LineTransport.java LineConnection.java LineCommands.java</example.sources>
-    <example.tests>LineContractTest.java LineClient.java</example.tests>
-    <gap.code>connections.forEach(connection -> connection.drain(end));</gap.code>
-    <gap.replacement>close(); // TODO CLI-8: this aborts the calls in progress. Let them complete before closing.</gap.replacement>
+    <example.name>redis</example.name>
+    <example.prefix>Redis</example.prefix>
+    <example.sources>RedisPlugin.java RedisHandler.java Resp.java</example.sources>
+    <example.tests>RedisContractTest.java RedisClient.java</example.tests>
+    <gap.code>send("-ERR " + error.text().replaceAll("[^ -~]", "?"));</gap.code>
+    <gap.replacement>send("-ERR failed"); // TODO CLI-1: this hides the cause. Send error.text(), without line breaks.</gap.replacement>
   </properties>
 </project>

@@ -12,7 +12,6 @@ import io.kvorum.server.config.Release;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.LogSettings;
 import io.kvorum.server.config.setting.MemberSettings;
-import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.config.source.Problem;
 import io.kvorum.server.logging.LogOutputs;
@@ -240,9 +239,11 @@ public final class Main {
                         .addKeyValue("traffic", served.traffic())
                         .addKeyValue("address", served.url().replaceFirst("^[a-z]+:(//)?", ""))
                         .log(
-                                UrlList.isSecure(served.url())
-                                        ? "serving client traffic securely"
-                                        : "serving client traffic insecurely; this is strongly discouraged!"));
+                                switch (served.encryption()) {
+                                    case TLS -> "serving client traffic securely";
+                                    case NONE -> "serving client traffic insecurely; this is strongly discouraged!";
+                                    case UNKNOWN -> "serving client traffic";
+                                }));
     }
 
     /** Errors in the settings are logged before the settings are known: so this one is looked for in plain text. */

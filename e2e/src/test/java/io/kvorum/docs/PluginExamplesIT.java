@@ -3,25 +3,14 @@ package io.kvorum.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.docs.examples.AtOncePlugin;
-import io.kvorum.docs.examples.LinePlugin;
 import io.kvorum.docs.examples.SameProcessPlugin;
 import io.kvorum.docs.examples.SingleFilePlugin;
 import io.kvorum.docs.examples.WholeFilePlugin;
-import io.kvorum.docs.examples.WordsPlugin;
-import io.kvorum.e2e.GrpcClient;
 import io.kvorum.server.Kvorum;
-import io.kvorum.server.process.ServerProcess;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,86 +60,6 @@ final class PluginExamplesIT {
             post(server, "kv/put", PUT);
             assertThat(post(server, "kv/range", GET)).contains("\"value\":\"YmFy\"");
         }
-    }
-
-    @Test
-    void clientTransportServesBesideTheOthers() throws Exception {
-        int port = ServerProcess.freePort();
-        try (Kvorum server = Kvorum.embedded()
-                        .plugin(new LinePlugin())
-                        .inMemory()
-                        .setting("client-transports", "http,line")
-                        .setting("client-transport-line-port", String.valueOf(port))
-                        .port(0)
-                        .start();
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-                PrintWriter out = new PrintWriter(socket.getOutputStream(), true, StandardCharsets.UTF_8);
-                BufferedReader in =
-                        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
-            assertThat(ask(out, in, "get foo")).isEqualTo("none");
-            assertThat(ask(out, in, "put foo bar")).isEqualTo("ok");
-            assertThat(ask(out, in, "get foo")).isEqualTo("bar");
-            assertThat(ask(out, in, "put  x")).isEqualTo("error 3 etcdserver: key is not provided");
-            assertThat(ask(out, in, "put x")).isEqualTo("error 3 malformed command");
-            assertThat(ask(out, in, "jump")).isEqualTo("error 12 unknown command");
-            assertThat(post(server, "kv/range", GET)).contains("\"value\":\"YmFy\"");
-        }
-    }
-
-    @Test
-    void watchesAndLeasesWorkOverAClientTransportOfOnesOwn() throws Exception {
-        int port = ServerProcess.freePort();
-        try (Kvorum server = Kvorum.embedded()
-                        .plugin(new LinePlugin())
-                        .inMemory()
-                        .setting("client-transports", "http,line")
-                        .setting("client-transport-line-port", String.valueOf(port))
-                        .port(0)
-                        .start();
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-                PrintWriter out = new PrintWriter(socket.getOutputStream(), true, StandardCharsets.UTF_8);
-                BufferedReader in =
-                        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
-            assertThat(ask(out, in, "watch foo")).isEqualTo("ok");
-            post(server, "kv/put", PUT);
-            assertThat(in.readLine()).isEqualTo("PUT foo bar");
-            String lease = ask(out, in, "grant 60").replace("lease ", "");
-            assertThat(ask(out, in, "renew " + lease)).isEqualTo("ok");
-            assertThat(in.readLine()).isEqualTo("lease " + lease + " has 60 s");
-            assertThat(ask(out, in, "put session open " + lease)).isEqualTo("ok");
-            assertThat(ask(out, in, "put session open 1")).isEqualTo("error 5 etcdserver: requested lease not found");
-            assertThat(post(server, "lease/revoke", "{\"ID\": " + lease + "}")).contains("header");
-            assertThat(ask(out, in, "get session")).isEqualTo("none");
-        }
-    }
-
-    @Test
-    void aThirdClientTransportSharesThePortOfTheOthers() throws Exception {
-        try (Kvorum server = Kvorum.embedded()
-                        .plugin(new WordsPlugin())
-                        .inMemory()
-                        .setting("client-transports", "grpc,http,words")
-                        .port(0)
-                        .start();
-                GrpcClient grpc = new GrpcClient(server.clientEndpoint());
-                Socket socket = new Socket(
-                        InetAddress.getLoopbackAddress(),
-                        URI.create(server.clientEndpoint()).getPort());
-                PrintWriter out = new PrintWriter(socket.getOutputStream(), true, StandardCharsets.UTF_8);
-                BufferedReader in =
-                        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
-            assertThat(ask(out, in, "get foo")).isEqualTo("none");
-            assertThat(ask(out, in, "put foo bar")).isEqualTo("ok 2");
-            assertThat(post(server, "kv/range", GET)).contains("\"value\":\"YmFy\"");
-            grpc.put("foo", "from gRPC");
-            assertThat(ask(out, in, "get foo")).isEqualTo("from gRPC");
-            assertThat(ask(out, in, "put  x")).contains("etcdserver: key is not provided");
-        }
-    }
-
-    private static String ask(PrintWriter out, BufferedReader in, String line) throws IOException {
-        out.println(line);
-        return in.readLine();
     }
 
     private static String post(Kvorum server, String call, String body) throws Exception {

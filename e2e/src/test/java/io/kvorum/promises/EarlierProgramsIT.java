@@ -25,30 +25,41 @@ final class EarlierProgramsIT {
         return Release.all().stream();
     }
 
+    /** With SPI 1.7, the Redis example replaced the transports {@code line} and {@code words}. */
+    private static boolean hasRedisExample(Release release) {
+        return release.spiVersion() >= 1007;
+    }
+
     /** The expected output for each of {@link #servers}. Only the first release's line transport reports the revision of a put. */
     private static List<String> answers(Release release) {
+        if (hasRedisExample(release)) {
+            return List.of(FIRST, "had bar, put at 3, got bar, saw bar", FIRST, FIRST, FIRST + "; :1");
+        }
         String line = release.toString().equals("03758f01") ? "; ok 3, text" : "; ok, text";
         return List.of(
                 FIRST, "had bar, put at 3, got bar, saw bar", FIRST, FIRST, FIRST + line, FIRST + "; ok 3, text");
     }
 
     /** One for each port of the plug-ins, and one more for the files that the first has left. */
-    private List<String> servers(String more) {
+    private List<String> servers(Release release, String more) {
         String files = "wal=single-file storage=whole-file data-dir=" + directory.resolve("data") + more;
-        String line = "client-transports=line client-transport-line-port=" + ServerProcess.freePort() + more;
-        return List.of(
-                files,
-                files,
-                "consensus=at-once" + more,
-                "peer-transport=same-process" + more,
-                line,
-                "client-transports=grpc,http,words" + more);
+        Stream<String> transports = hasRedisExample(release)
+                ? Stream.of("redis client-transport-redis-urls=redis://127.0.0.1:0")
+                : Stream.of("line client-transport-line-port=" + ServerProcess.freePort(), "grpc,http,words");
+        return Stream.concat(
+                        Stream.of(files, files, "consensus=at-once" + more, "peer-transport=same-process" + more),
+                        transports.map(transport -> "client-transports=" + transport + more))
+                .toList();
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void aServerWithPluginsAmongItsLibraries(Release release) throws IOException {
-        assertThat(run(release, EmbeddedProgram.class, "had ", servers("").toArray(String[]::new)))
+        assertThat(run(
+                        release,
+                        EmbeddedProgram.class,
+                        "had ",
+                        servers(release, "").toArray(String[]::new)))
                 .isEqualTo(answers(release));
     }
 
@@ -57,8 +68,10 @@ final class EarlierProgramsIT {
     void pluginsInTheFolder(Release release) throws Exception {
         Path plugins = Files.createDirectory(directory.resolve("plugins"));
         Files.copy(release.programs(), plugins.resolve("programs.jar"));
-        List<String> servers = servers(" plugin-dir=" + plugins);
-        for (int i = 0; i < servers.size() - 1; i++) { // The last one needs a library of the server.
+        List<String> servers = servers(release, " plugin-dir=" + plugins);
+        // The transport "words" comes last, and needs a library of the server.
+        int count = hasRedisExample(release) ? servers.size() : servers.size() - 1;
+        for (int i = 0; i < count; i++) {
             assertThat(EmbeddedProgram.run(servers.get(i)))
                     .as(servers.get(i))
                     .isEqualTo(answers(release).get(i));

@@ -1,11 +1,10 @@
 package io.kvorum.promises;
 
 import io.kvorum.docs.examples.AtOncePlugin;
-import io.kvorum.docs.examples.LinePlugin;
+import io.kvorum.docs.examples.RedisPlugin;
 import io.kvorum.docs.examples.SameProcessPlugin;
 import io.kvorum.docs.examples.SingleFilePlugin;
 import io.kvorum.docs.examples.WholeFilePlugin;
-import io.kvorum.docs.examples.WordsPlugin;
 import io.kvorum.promises.program.EmbeddedProgram;
 import io.kvorum.spi.KvorumPlugin;
 import java.io.IOException;
@@ -25,8 +24,7 @@ final class ProgramsJar {
             WholeFilePlugin.class,
             AtOncePlugin.class,
             SameProcessPlugin.class,
-            LinePlugin.class,
-            WordsPlugin.class);
+            RedisPlugin.class);
 
     private ProgramsJar() {}
 

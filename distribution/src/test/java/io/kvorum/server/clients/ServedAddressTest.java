@@ -2,6 +2,7 @@ package io.kvorum.server.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.spi.client.ClientTransport.Encryption;
 import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.client.Endpoint.Traffic;
 import java.util.List;
@@ -44,6 +45,6 @@ final class ServedAddressTest {
     }
 
     private static String traffic(String url, List<String> transports, List<Endpoint> endpoints) {
-        return ServedAddress.of(url, transports, endpoints).traffic();
+        return ServedAddress.of(url, Encryption.NONE, transports, endpoints).traffic();
     }
 }

@@ -69,6 +69,9 @@ public final class EmbeddedProgram {
             if (!settings.containsKey("client-transports")) {
                 return answers;
             }
+            if (settings.get("client-transports").equals("redis")) {
+                return answers + "; " + deleteWithRedis(portOf(server));
+            }
             String port = settings.get("client-transport-line-port");
             return answers + "; " + talk(port == null ? portOf(server) : Integer.parseInt(port));
         }
@@ -111,7 +114,7 @@ public final class EmbeddedProgram {
         return rows.count() == 0 ? "nothing" : Rows.value(rows.rows().get(0)).toStringUtf8();
     }
 
-    /** Puts and gets by the transports of the pages, which take lines of text. */
+    /** Puts and gets by the example transports before SPI 1.7, which take lines of text. */
     private static String talk(int port) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
                 PrintWriter out = new PrintWriter(socket.getOutputStream(), true, StandardCharsets.UTF_8);
@@ -121,6 +124,13 @@ public final class EmbeddedProgram {
             String put = in.readLine();
             out.println("get foo");
             return put + ", " + in.readLine();
+        }
+    }
+
+    private static String deleteWithRedis(int port) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write("*2\r\n$3\r\nDEL\r\n$3\r\nfoo\r\n".getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readNBytes(2), StandardCharsets.UTF_8);
         }
     }
 }

@@ -20,6 +20,22 @@ public interface ClientTransport extends AutoCloseable {
     /** Where it takes calls, as URLs; ports that were asked for as 0 are resolved. After {@code bind}. */
     List<String> boundUrls();
 
+    /** Whether the connections to an address are encrypted. */
+    enum Encryption {
+        TLS,
+        NONE,
+        UNKNOWN
+    }
+
+    /** The encryption at one of the {@link #boundUrls()}, for the startup log. The default knows only etcd's schemes. Since SPI 1.7. */
+    default Encryption encryption(String url) {
+        return switch (url.split(":", 2)[0]) {
+            case "https", "unixs" -> Encryption.TLS;
+            case "http", "unix" -> Encryption.NONE;
+            default -> Encryption.UNKNOWN;
+        };
+    }
+
     /**
      * The services are there, while the member may still look for its cluster: who asks about the member itself, at an
      * address for that alone, may be answered from now on. Between {@code bind} and {@code serve}, or not at all.

@@ -1,7 +1,12 @@
 package io.kvorum.spi.client;
 
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.tls.TlsIdentity;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What the server lends a client transport. */
@@ -22,4 +27,23 @@ public interface ClientTransportContext {
      * a listener. An instance that is {@link AutoCloseable} is closed with the node, after all transports.
      */
     <T> T shared(Class<T> type, Supplier<T> supplier);
+
+    /** The certificate and TLS settings for clients, even if no endpoint uses them; empty if there is no certificate. Since SPI 1.7. */
+    default Optional<TlsIdentity> tls() {
+        return endpoints().stream().flatMap(endpoint -> endpoint.tls().stream()).findFirst();
+    }
+
+    /**
+     * Creates a transport whose sockets the {@link ListenerService} runs, for the factory to return. Since SPI 1.7.
+     *
+     * @param handlers creates the handler of each connection, on that connection's thread
+     * @throws ComponentException if the class path has no listener service
+     */
+    default ClientTransport listen(ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        return ServiceLookup.ofClassPath().find(ListenerService.class).stream()
+                .findFirst()
+                .orElseThrow(() -> new ComponentException("cannot listen on " + urls
+                        + ": add the dependency io.kvorum:kvorum-transport-netty to the server or the test"))
+                .listen(this, urls, handlers);
+    }
 }

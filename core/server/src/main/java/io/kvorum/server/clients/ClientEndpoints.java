@@ -3,7 +3,6 @@ package io.kvorum.server.clients;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.UrlList;
-import io.kvorum.server.config.tls.TlsIdentities;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.client.Endpoint;
@@ -26,13 +25,13 @@ final class ClientEndpoints {
     private final Optional<TlsIdentity> identity;
     private final List<Endpoint> endpoints = new ArrayList<>();
 
-    private ClientEndpoints(Configuration configuration) {
+    private ClientEndpoints(Configuration configuration, Optional<TlsIdentity> identity) {
         this.configuration = configuration;
-        this.identity = new TlsIdentities(configuration.values(), configuration.dataDirectory()).clientPort();
+        this.identity = identity;
     }
 
-    static List<Endpoint> of(Configuration configuration) {
-        ClientEndpoints all = new ClientEndpoints(configuration);
+    static List<Endpoint> of(Configuration configuration, Optional<TlsIdentity> identity) {
+        ClientEndpoints all = new ClientEndpoints(configuration, identity);
         boolean httpApart =
                 !configuration.get(MemberSettings.LISTEN_CLIENT_HTTP_URLS).isEmpty();
         all.add(

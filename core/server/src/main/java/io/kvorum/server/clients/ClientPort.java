@@ -3,19 +3,23 @@ package io.kvorum.server.clients;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.tls.TlsIdentities;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.client.ClientTransport;
+import io.kvorum.spi.client.ClientTransport.Encryption;
 import io.kvorum.spi.client.ClientTransportContext;
 import io.kvorum.spi.client.ClientTransportFactory;
 import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.tls.TlsIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -27,17 +31,26 @@ public final class ClientPort implements AutoCloseable {
     private ClientPort(Map<ClientTransport, Part> transports, List<Endpoint> endpoints) {
         this.transports = transports;
         Map<String, List<String>> takers = new LinkedHashMap<>();
-        forEach(transport -> transport
-                .boundUrls()
-                .forEach(url -> takers.computeIfAbsent(url, first -> new ArrayList<>())
-                        .add(transports.get(transport).name())));
+        Map<String, Encryption> encryption = new LinkedHashMap<>();
+        forEach(transport -> {
+            for (String url : transport.boundUrls()) {
+                takers.computeIfAbsent(url, first -> new ArrayList<>())
+                        .add(transports.get(transport).name());
+                encryption.putIfAbsent(url, transport.encryption(url));
+            }
+        });
         this.addresses = takers.entrySet().stream()
-                .map(taken -> ServedAddress.of(taken.getKey(), taken.getValue(), endpoints))
+                .map(taken ->
+                        ServedAddress.of(taken.getKey(), encryption.get(taken.getKey()), taken.getValue(), endpoints))
                 .toList();
     }
 
     private record Context(
-            NodeRuntime runtime, List<Endpoint> endpoints, int requestBytesMax, SharedInstances sharedInstances)
+            NodeRuntime runtime,
+            List<Endpoint> endpoints,
+            Optional<TlsIdentity> tls,
+            int requestBytesMax,
+            SharedInstances sharedInstances)
             implements ClientTransportContext {
         @Override
         public <T> T shared(Class<T> type, Supplier<T> supplier) {
@@ -52,9 +65,12 @@ public final class ClientPort implements AutoCloseable {
      */
     public static ClientPort bind(Configuration configuration, NodeRuntime runtime, OpenResources resources) {
         ClientEndpoints.checkHttpAddresses(configuration);
+        Optional<TlsIdentity> tls =
+                new TlsIdentities(configuration.values(), configuration.dataDirectory()).clientPort();
         ClientTransportContext context = new Context(
                 runtime,
-                ClientEndpoints.of(configuration),
+                ClientEndpoints.of(configuration, tls),
+                tls,
                 configuration.get(MemberSettings.MAX_REQUEST_BYTES).intValue(),
                 resources.opened("shared listeners", new SharedInstances()));
         Map<ClientTransport, Part> transports = new LinkedHashMap<>();

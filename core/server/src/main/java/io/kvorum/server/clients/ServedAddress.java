@@ -1,5 +1,6 @@
 package io.kvorum.server.clients;
 
+import io.kvorum.spi.client.ClientTransport.Encryption;
 import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.client.Endpoint.Traffic;
 import java.util.Collection;
@@ -14,14 +15,15 @@ import java.util.stream.Stream;
  * @param url with the port that was picked
  * @param traffic what is spoken there, in etcd's words: {@code grpc}, {@code http} or {@code grpc+http}
  */
-public record ServedAddress(String url, String traffic) {
+public record ServedAddress(String url, String traffic, Encryption encryption) {
     /**
      * What is spoken at an address that some transports take calls at.
      *
      * @param transports their names
      * @param endpoints what the configuration wants to be spoken where
      */
-    static ServedAddress of(String url, Collection<String> transports, List<Endpoint> endpoints) {
+    static ServedAddress of(
+            String url, Encryption encryption, Collection<String> transports, List<Endpoint> endpoints) {
         List<Endpoint> here = endpoints.stream()
                 .filter(endpoint -> isBoundAs(endpoint.url(), url))
                 .toList();
@@ -30,7 +32,7 @@ public record ServedAddress(String url, String traffic) {
                 .filter(name -> here.isEmpty()
                         || !isKindOfTraffic(name)
                         || here.stream().anyMatch(e -> wants(e, name)));
-        return new ServedAddress(url, spoken.sorted().collect(Collectors.joining("+")));
+        return new ServedAddress(url, spoken.sorted().collect(Collectors.joining("+")), encryption);
     }
 
     /** A transport is named after its protocol, except for the second implementation of gRPC. */

@@ -6,7 +6,9 @@ import io.kvorum.spi.client.Endpoint;
 import io.kvorum.spi.client.Endpoint.Traffic;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.tls.TlsIdentity;
 import io.kvorum.transport.netty.tls.HandshakeThreads;
+import io.kvorum.transport.netty.tls.TlsListener;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -20,8 +22,11 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The client port of a node, shared by all its transports. Each registers its protocol; the listener accepts
@@ -42,6 +47,7 @@ public final class ClientListener implements AutoCloseable {
     private final HttpRequests httpRequests = new HttpRequests();
     private final Map<ListenSocket, Channel> bound = new LinkedHashMap<>();
     private final StalledClients stalled;
+    private boolean checksStalled;
 
     ClientListener(List<Endpoint> endpoints, Metrics metrics, MemoryBudget memory, ListenerSettings settings) {
         this.listenSockets = ListenSocket.of(endpoints.stream().distinct().toList());
@@ -95,47 +101,62 @@ public final class ClientListener implements AutoCloseable {
         if (!bound.isEmpty()) {
             return;
         }
-        for (ListenSocket socket : listenSockets) {
-            socket.prepare(gates, handshakes, metrics);
-            bound.put(socket, bind(socket));
-        }
-        long interval = StalledClients.INTERVAL.toMillis();
-        loops.group().next().scheduleAtFixedRate(stalled::look, interval, interval, TimeUnit.MILLISECONDS);
-    }
-
-    private Channel bind(ListenSocket socket) {
-        ListenAddress address = socket.address();
         try {
-            if (address.address() instanceof UnixDomainSocketAddress file) {
-                SocketFile.clear(address.url(), file);
+            for (ListenSocket socket : listenSockets) {
+                socket.prepare(gates, handshakes, metrics);
+                bound.put(
+                        socket,
+                        bind(
+                                socket.address(),
+                                connection ->
+                                        initialize(connection, socket.tls(), socket.hasPlainText(), socket::spokenOn)));
             }
-            ChannelFuture binding =
-                    bootstrap(socket).bind(loops.bindable(address.address())).awaitUninterruptibly();
-            if (binding.isSuccess()) {
-                return binding.channel();
-            }
-            throw new ComponentException(
-                    "cannot listen on " + address.url() + ": " + binding.cause().getMessage(), binding.cause());
         } catch (ComponentException failure) {
             stopAccepting();
             throw failure;
         }
     }
 
-    private ServerBootstrap bootstrap(ListenSocket socket) {
+    /** Opens a socket for a single protocol, which shares this listener's threads and limits. The caller closes it. */
+    Channel bindDedicated(ListenAddress address, Optional<TlsIdentity> identity, ProtocolGate gate) {
+        List<String> protocols = List.of(gate.protocol().applicationProtocol());
+        Optional<TlsListener> tls = identity.map(own -> new TlsListener("client", own, protocols, handshakes, metrics));
+        return bind(address, connection -> initialize(connection, tls, false, any -> List.of(gate)));
+    }
+
+    private Channel bind(ListenAddress address, Consumer<Channel> initializer) {
+        if (address.address() instanceof UnixDomainSocketAddress file) {
+            SocketFile.clear(address.url(), file);
+        }
+        ChannelFuture binding = bootstrap(address, initializer)
+                .bind(loops.bindable(address.address()))
+                .awaitUninterruptibly();
+        if (!binding.isSuccess()) {
+            throw new ComponentException(
+                    "cannot listen on " + address.url() + ": " + binding.cause().getMessage(), binding.cause());
+        }
+        if (!checksStalled) {
+            checksStalled = true;
+            long interval = StalledClients.INTERVAL.toMillis();
+            loops.group().next().scheduleAtFixedRate(stalled::look, interval, interval, TimeUnit.MILLISECONDS);
+        }
+        return binding.channel();
+    }
+
+    private ServerBootstrap bootstrap(ListenAddress address, Consumer<Channel> initializer) {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops.group())
-                .channel(loops.serverChannelType(socket.address().address()))
+                .channel(loops.serverChannelType(address.address()))
                 .option(ChannelOption.SO_BACKLOG, 4_096)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, loops.acceptBatches(settings.acceptBatchMax()))
                 .handler(counter)
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel connection) {
-                        initialize(connection, socket);
+                        initializer.accept(connection);
                     }
                 });
-        if (socket.address().address() instanceof UnixDomainSocketAddress) {
+        if (address.address() instanceof UnixDomainSocketAddress) {
             return bootstrap;
         }
         return bootstrap
@@ -144,13 +165,17 @@ public final class ClientListener implements AutoCloseable {
                 .childOption(ChannelOption.SO_KEEPALIVE, true);
     }
 
-    private void initialize(Channel connection, ListenSocket socket) {
+    private void initialize(
+            Channel connection,
+            Optional<TlsListener> tls,
+            boolean plainToo,
+            Function<Channel, List<ProtocolGate>> protocols) {
         connection.pipeline().addLast(new ConnectionMemory());
-        socket.tls().ifPresent(tls -> connection.pipeline().addLast(tls.entrance(socket.hasPlainText())));
+        tls.ifPresent(listener -> connection.pipeline().addLast(listener.entrance(plainToo)));
         connection
                 .pipeline()
                 .addLast(new FirstBytes(
-                        socket::spokenOn,
+                        protocols,
                         newcomers,
                         listenerMetrics,
                         settings.firstBytesTimeout().toMillis()));

@@ -33,6 +33,11 @@ record ListenAddress(String url, SocketAddress address) {
         };
     }
 
+    /** The host and port of a URL with any scheme. */
+    static ListenAddress tcp(URI url) {
+        return new ListenAddress(url.toString(), inet(url.toString(), url));
+    }
+
     private static InetSocketAddress inet(String url, URI uri) {
         if (uri.getHost() == null || uri.getPort() < 0 || uri.getPort() > 65_535) {
             throw unusable(url, "expected a URL such as http://127.0.0.1:2379");

@@ -21,11 +21,13 @@ import io.kvorum.spi.config.Config;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.BrokenRule;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -542,7 +544,9 @@ public abstract class ClientTransportContract {
         ScriptedWatch watch = next(node.services().watches());
         next(watch.calls());
         watch.setDemand(0);
-
+        Optional<InputStream> acknowledgements = client.acknowledgements();
+        acknowledgements.ifPresent(RequestFlood::discard);
+        confirmIf(acknowledgements.isPresent(), watch, 0);
         RequestFlood flood = RequestFlood.start(client);
         assertThat(flood.stalls())
                 .as("the client is blocked because the server has stopped reading")
@@ -553,12 +557,20 @@ public abstract class ClientTransportContract {
         watch.setDemand(1);
         assertThat(next(watch.calls())).isEqualTo("CREATE_REQUEST");
         int rest = flood.stop() - 1;
+        confirmIf(acknowledgements.isPresent(), watch, 1);
         watch.setDemand(rest);
         for (int i = 0; i < rest; i++) {
             assertThat(next(watch.calls())).as("request %d after the pause", i).isEqualTo("CREATE_REQUEST");
+            confirmIf(acknowledgements.isPresent(), watch, i + 2L);
         }
         assertThat(watch.unwantedRequests())
                 .as("requests passed on without demand")
                 .isZero();
+    }
+
+    private static void confirmIf(boolean clientReads, ScriptedWatch watch, long watchId) throws InterruptedException {
+        if (clientReads) {
+            watch.send(WatchAnswer.created(ScriptedServices.HEADER, watchId));
+        }
     }
 }

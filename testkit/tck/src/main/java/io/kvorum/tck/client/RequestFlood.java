@@ -1,6 +1,9 @@
 package io.kvorum.tck.client;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -29,6 +32,14 @@ final class RequestFlood {
         sender.setDaemon(true);
         sender.start();
         return flood;
+    }
+
+    /** Reads the server's acknowledgements on another thread, until the client is closed. */
+    static void discard(InputStream acknowledgements) {
+        Thread reader =
+                new Thread(new FutureTask<>(() -> acknowledgements.transferTo(OutputStream.nullOutputStream())));
+        reader.setDaemon(true);
+        reader.start();
     }
 
     private void send() {

@@ -2,7 +2,9 @@ package io.kvorum.tck.client;
 
 import io.kvorum.api.error.KvorumException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -57,9 +59,17 @@ public interface TransportClient extends AutoCloseable {
 
     /**
      * Sends one more create request on this client's watch stream, which the first call opens. Blocks while the server does not read;
-     * {@link #close} ends the wait. A client that is used this way is not asked for anything else, not even to read.
+     * {@link #close} ends the wait. A client that is used this way is asked for nothing else but {@link #acknowledgements}.
      */
     default void addWatcher(String key) throws IOException {
         Assumptions.abort("this client sends only one request per stream");
+    }
+
+    /**
+     * The connection's incoming bytes, if the protocol acknowledges each {@link #addWatcher}. The kit then confirms every watcher, and
+     * discards these bytes on another thread, because a correct transport stops reading from a client that does not read.
+     */
+    default Optional<InputStream> acknowledgements() throws IOException {
+        return Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.docs.examples;
 
-// region page
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.spi.client.ClientTransportFactory;
 import io.kvorum.spi.config.Config;
 import io.kvorum.tck.client.ClientTransportContract;
@@ -8,23 +9,29 @@ import io.kvorum.tck.client.TransportClient;
 import java.io.IOException;
 import java.net.URI;
 
-final class LineContractTest extends ClientTransportContract {
+// region page
+final class RedisContractTest extends ClientTransportContract {
     @Override
     protected ClientTransportFactory factory() {
-        return new LinePlugin.Factory();
+        return new RedisPlugin();
     }
 
-    /** Needed only if the transport listens on its own port. */
     @Override
     protected Config config(ClientTransportFactory factory, int port) {
         return Config.builder(factory.configKeys())
-                .set(LinePlugin.PORT, (long) port)
+                .parse(RedisPlugin.URLS, "redis://127.0.0.1:" + port)
                 .build();
     }
 
     @Override
     protected TransportClient connect(URI url) throws IOException {
-        return new LineClient(url);
+        return new RedisClient(url);
+    }
+
+    /** An error has a text, but no status. */
+    @Override
+    protected KvorumException told(KvorumException error) {
+        return KvorumException.withText(StatusCode.UNKNOWN, error.text());
     }
 }
 // endregion

@@ -1,0 +1,235 @@
+package io.kvorum.transport.netty;
+
+import io.kvorum.api.ClientStream;
+import io.kvorum.api.Reply;
+import io.kvorum.api.RequestContext;
+import io.kvorum.api.Sink;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.rpc.Services;
+import io.kvorum.spi.client.ClientCall;
+import io.kvorum.spi.client.ClientTransportContext;
+import io.kvorum.spi.client.Connection;
+import io.kvorum.spi.client.ConnectionHandler;
+import io.kvorum.spi.runtime.MemoryBudget;
+import io.kvorum.transport.netty.tls.ConnectionSecurity;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Runs a plug-in's handler on one connection, and decides when it receives the next request. Event loop only, except for {@link #execute}. */
+final class HandlerConnection extends ChannelInboundHandlerAdapter implements Connection {
+    /** A busy connection still reads this much, in order to notice that its client has disconnected. */
+    private static final int READ_AHEAD_BYTES = 16 * 1024;
+
+    private final Channel channel;
+    private final MemoryBudget budget;
+    private final Services services;
+    private final Consumer<Throwable> onHandlerFailure;
+    private final List<X509Certificate> certificates;
+    private final HandlerInput input;
+    private final HandlerOutput output;
+    private final Set<ClientCall> calls = new HashSet<>();
+    private final List<HandlerStream<?, ?>> streams = new ArrayList<>();
+    private ConnectionHandler handler;
+    private Optional<String> token = Optional.empty();
+    private Optional<KvorumException> closeReason = Optional.empty();
+    private boolean closing;
+    private boolean responding;
+
+    HandlerConnection(
+            Channel channel, ClientTransportContext context, Services services, Consumer<Throwable> onHandlerFailure) {
+        this.channel = channel;
+        this.budget = context.runtime().clientMemory();
+        this.services = services;
+        this.onHandlerFailure = onHandlerFailure;
+        this.certificates = ConnectionSecurity.of(channel).certificateChain();
+        long limit = (long) context.requestBytesMax() + ClientTransportContext.MESSAGE_OVERHEAD;
+        this.input = new HandlerInput(
+                new CallAccount(budget, ConnectionMemory.of(channel)), (int) Math.min(limit, Integer.MAX_VALUE));
+        this.output = new HandlerOutput(channel, budget);
+    }
+
+    void start(Function<Connection, ConnectionHandler> handlers) {
+        guard(() -> handler = handlers.apply(this));
+    }
+
+    @Override
+    public <S> S service(Class<S> type) {
+        return services.find(type)
+                .orElseThrow(() -> KvorumException.withText(
+                        StatusCode.UNIMPLEMENTED, "unknown service " + type.getSimpleName(), Retry.NEVER));
+    }
+
+    @Override
+    public void useToken(String newToken) {
+        token = Optional.of(newToken);
+    }
+
+    @Override
+    public <Q, R> void call(UnaryMethod<Q, R> method, Q request, Consumer<R> onResponse) {
+        ClientCall call = new HandlerCall(budget, channel, certificates, token);
+        calls.add(call);
+        Reply<R> reply = Reply.of(
+                response -> execute(() -> respond(call, () -> onResponse.accept(response))),
+                error -> execute(() -> respond(call, () -> handler.onError(error))));
+        try {
+            method.call(call, request, reply);
+        } catch (KvorumException error) {
+            reply.fail(error);
+        }
+    }
+
+    private void respond(ClientCall call, Runnable callback) {
+        if (!calls.remove(call)) {
+            return;
+        }
+        responding = true;
+        try {
+            callback.run();
+        } finally {
+            responding = false;
+            call.end();
+        }
+    }
+
+    @Override
+    public <Q, R> Requests<Q> openStream(
+            BiFunction<RequestContext, Sink<R>, ClientStream<Q>> method, Consumer<R> onResponse) {
+        HandlerStream<Q, R> stream =
+                new HandlerStream<>(this, new HandlerCall(budget, channel, certificates, token), onResponse);
+        stream.open(method);
+        streams.add(stream);
+        return stream;
+    }
+
+    @Override
+    public void write(byte[] bytes) {
+        output.write(bytes, responding);
+    }
+
+    @Override
+    public void close() {
+        closing = true;
+    }
+
+    /** The error is sent after the responses to the calls in progress, so that the client cannot mistake it for one of them. */
+    void closeWith(KvorumException error) {
+        closeReason = Optional.of(error);
+        close();
+    }
+
+    /** Runs an event in a task of its own, so that the handler is never re-entered. Any thread. */
+    void execute(Runnable event) {
+        try {
+            channel.eventLoop().execute(() -> guard(() -> handle(event)));
+        } catch (RejectedExecutionException stopped) {
+            // The event loop closed its connections when it stopped.
+        }
+    }
+
+    private void guard(Runnable pluginCode) {
+        try {
+            pluginCode.run();
+        } catch (Throwable failure) {
+            onHandlerFailure.accept(failure);
+            output.abort();
+        }
+    }
+
+    private void handle(Runnable event) {
+        if (output.isClosed()) {
+            return;
+        }
+        try {
+            event.run();
+        } catch (KvorumException error) {
+            handler.onError(error);
+        }
+        while (acceptsRequest() && input.mayHaveRequest()) {
+            input.passTo(handler).ifPresent(this::closeWith);
+        }
+        if (calls.isEmpty() && input.size() == 0) {
+            input.clear(); // Until now, the buffer's reservation covered the request in progress.
+        }
+        channel.config().setAutoRead(closing || acceptsRequest() || input.size() < READ_AHEAD_BYTES);
+        channel.flush();
+        streams.removeIf(HandlerStream::isCancelled);
+        if (closing) {
+            continueClosing();
+        } else if (channel.isWritable()) {
+            streams.forEach(HandlerStream::resume);
+        }
+    }
+
+    private boolean acceptsRequest() {
+        return !closing
+                && calls.isEmpty()
+                && channel.isWritable()
+                && streams.stream().noneMatch(HandlerStream::awaitsDemand);
+    }
+
+    private void continueClosing() {
+        streams.forEach(HandlerStream::cancel);
+        if (calls.isEmpty()) {
+            input.clear();
+            closeReason.ifPresent(handler::onError);
+            output.close();
+        }
+    }
+
+    /** Runs {@link #handle} after a change of the input or of the room for output. */
+    private void wakeUp() {
+        execute(() -> {});
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        try {
+            if (!closing && !output.isClosed() && !input.add(bytes)) {
+                closeWith(ErrorCode.TOO_MANY_REQUESTS.exception());
+            }
+        } finally {
+            bytes.release();
+        }
+        if (!closing && input.size() >= READ_AHEAD_BYTES) {
+            channel.config().setAutoRead(false);
+        }
+        wakeUp();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        wakeUp();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        // A reset or an invalid TLS record: the handler's own exceptions do not reach the pipeline.
+        output.abort();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        if (handler != null) {
+            guard(handler::onClose);
+        }
+        calls.forEach(ClientCall::cancel);
+        streams.forEach(HandlerStream::cancel);
+        input.clear();
+    }
+}

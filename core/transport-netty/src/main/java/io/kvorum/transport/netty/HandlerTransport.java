@@ -1,0 +1,163 @@
+package io.kvorum.transport.netty;
+
+import io.kvorum.api.rpc.Services;
+import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.client.ClientTransport;
+import io.kvorum.spi.client.ClientTransportContext;
+import io.kvorum.spi.client.Connection;
+import io.kvorum.spi.client.ConnectionHandler;
+import io.kvorum.spi.client.ListenUrls;
+import io.kvorum.spi.runtime.Metrics;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The sockets of a plug-in's protocol. Each accepted connection becomes a {@link HandlerConnection}. */
+final class HandlerTransport implements ClientTransport, ClientProtocol {
+    private static final Logger LOG = LoggerFactory.getLogger(HandlerTransport.class);
+
+    private final ClientTransportContext context;
+    private final ListenUrls urls;
+    private final Function<Connection, ConnectionHandler> handlers;
+    private final Metrics.Counter failures;
+    private final ProtocolGate gate = new ProtocolGate(this);
+    private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final List<String> boundUrls = new ArrayList<>();
+    private volatile Services services;
+    private volatile boolean stopped;
+
+    HandlerTransport(
+            ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        this.context = context;
+        this.urls = urls;
+        this.handlers = handlers;
+        Metrics metrics = context.runtime().metrics();
+        metrics.gauge(
+                "kvorum_listener_connections",
+                "Open connections of a plug-in's protocol.",
+                connections::size,
+                "protocol",
+                name());
+        failures = metrics.counter(
+                "kvorum_listener_handler_failures_total",
+                "Connections closed because a plug-in's handler threw an exception.",
+                "protocol",
+                name());
+    }
+
+    @Override
+    public void bind() {
+        // The event loops serve all transports, so their threads must not inherit the plug-in's class loader.
+        Thread thread = Thread.currentThread();
+        ClassLoader pluginLoader = thread.getContextClassLoader();
+        thread.setContextClassLoader(HandlerTransport.class.getClassLoader());
+        try {
+            urls.urls().forEach(this::openSocket);
+        } finally {
+            thread.setContextClassLoader(pluginLoader);
+        }
+    }
+
+    private void openSocket(URI url) {
+        boolean tls = urls.usesTls(url);
+        if (tls && context.tls().isEmpty()) {
+            throw new ComponentException("cannot listen on " + url + ": TLS needs --cert-file and --key-file");
+        }
+        ListenAddress address = ListenAddress.tcp(url);
+        Channel socket =
+                ClientListener.of(context).bindDedicated(address, tls ? context.tls() : Optional.empty(), gate);
+        sockets.add(socket);
+        boundUrls.add(address.boundAs(socket.localAddress()));
+    }
+
+    @Override
+    public List<String> boundUrls() {
+        return List.copyOf(boundUrls);
+    }
+
+    @Override
+    public Encryption encryption(String url) {
+        return urls.usesTls(URI.create(url)) ? Encryption.TLS : Encryption.NONE;
+    }
+
+    @Override
+    public void serve(Services served) {
+        services = served;
+        gate.open();
+    }
+
+    @Override
+    public String name() {
+        return urls.scheme();
+    }
+
+    @Override
+    public String applicationProtocol() {
+        return urls.scheme();
+    }
+
+    @Override
+    public ProtocolMatch match(ByteBuf firstBytes) {
+        return ProtocolMatch.YES;
+    }
+
+    @Override
+    public void install(Channel channel, Runnable begin) {
+        // Added before the check, so that a concurrent drain or close cannot miss it.
+        connections.add(channel);
+        if (stopped) {
+            channel.close();
+            return;
+        }
+        HandlerConnection connection = new HandlerConnection(channel, context, services, this::report);
+        channel.pipeline().addLast(connection);
+        connection.start(handlers);
+        begin.run();
+    }
+
+    private void report(Throwable failure) {
+        failures.increment();
+        LOG.warn("closed a client connection because its {} handler failed", name(), failure);
+    }
+
+    @Override
+    public void drain(Duration limit) {
+        stopAccepting();
+        connections.forEach(channel -> channel.eventLoop().execute(() -> {
+            HandlerConnection connection = channel.pipeline().get(HandlerConnection.class);
+            if (connection != null) {
+                connection.execute(connection::close);
+            }
+        }));
+        connections.newCloseFuture().awaitUninterruptibly(limit.toMillis());
+        close();
+    }
+
+    @Override
+    public void close() {
+        stopAccepting();
+        for (Channel channel : connections) {
+            Optional.ofNullable(ConnectionMemory.of(channel)).ifPresent(ConnectionMemory::hangUp);
+        }
+        connections.newCloseFuture().awaitUninterruptibly(1, TimeUnit.SECONDS);
+    }
+
+    private void stopAccepting() {
+        stopped = true;
+        sockets.close().awaitUninterruptibly();
+        // Connections that still wait for serve() reach install(), which closes them.
+        gate.open();
+    }
+}

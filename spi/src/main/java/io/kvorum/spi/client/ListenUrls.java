@@ -1,0 +1,57 @@
+package io.kvorum.spi.client;
+
+import io.kvorum.spi.config.ConfigKey;
+import java.net.URI;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The TCP addresses of one protocol, for {@link ClientTransportContext#listen}.
+ *
+ * @param scheme the URL scheme without TLS, such as {@code redis}; also the protocol's name in metrics and in ALPN
+ * @param urls at least one {@code scheme://host:port}. An {@code s} after the scheme selects TLS, and port 0 picks a free port
+ */
+public record ListenUrls(String scheme, List<URI> urls) {
+    /** Throws {@link IllegalArgumentException} if there is no URL, or one has another form. */
+    public ListenUrls {
+        urls = List.copyOf(urls);
+        if (urls.isEmpty() || !urls.stream().allMatch(url -> isValid(scheme, url))) {
+            throw new IllegalArgumentException(
+                    "expected " + scheme + "://host:port, or " + scheme + "s://host:port for TLS");
+        }
+    }
+
+    private static boolean isValid(String scheme, URI url) {
+        String address = "://" + url.getHost() + ":" + url.getPort();
+        return url.getHost() != null
+                && url.getPort() <= 65_535
+                && List.of(scheme + address, scheme + "s" + address).contains(url.toString());
+    }
+
+    /** Declares a setting with comma-separated URLs. Its default is the given port on the loopback address, without TLS. */
+    public static ConfigKey<ListenUrls> setting(String name, String scheme, int defaultPort) {
+        return ConfigKey.of(
+                name,
+                "urls",
+                parse(scheme, scheme + "://127.0.0.1:" + defaultPort),
+                "URLs to listen on: " + scheme + "://host:port, or " + scheme + "s://host:port for TLS.",
+                text -> parse(scheme, text));
+    }
+
+    private static ListenUrls parse(String scheme, String text) {
+        return new ListenUrls(
+                scheme,
+                Stream.of(text.split(",")).map(String::strip).map(URI::create).toList());
+    }
+
+    /** Whether the URL has this protocol's TLS scheme. */
+    public boolean usesTls(URI url) {
+        return (scheme + "s").equals(url.getScheme());
+    }
+
+    @Override
+    public String toString() {
+        return urls.stream().map(URI::toString).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,29 @@
+package io.kvorum.spi.client;
+
+import java.util.function.Function;
+
+/**
+ * Runs the sockets of a transport that only decodes requests and encodes responses. Plug-ins use it through
+ * {@link ClientTransportContext#listen}; {@code kvorum-transport-netty} implements it.
+ *
+ * <table>
+ * <caption>Rules that the listener service keeps, in addition to CLI-2 to CLI-13</caption>
+ * <tr><td>LIS-1</td><td>A handler and its callbacks run on one thread. The handler is created when the member serves and the client has
+ * sent its first bytes, for which the client has ten seconds.</td></tr>
+ * <tr><td>LIS-2</td><td>The handler receives no bytes while a call is in progress, a stream request waits for demand, or the output
+ * buffer is full. Pipelined calls therefore complete in order.</td></tr>
+ * <tr><td>LIS-3</td><td>Buffered input and output count against the client memory budget. A connection is closed if its request is too
+ * large, or if its input or stream output does not fit in the budget.</td></tr>
+ * <tr><td>LIS-4</td><td>TLS URLs use the certificate and the TLS settings of the client port. Calls carry the client's address,
+ * certificates and token.</td></tr>
+ * <tr><td>LIS-5</td><td>Connections count against the limit of the client port, which reserves files for the member's own
+ * use.</td></tr>
+ * <tr><td>LIS-6</td><td>If a handler throws anything but a {@code KvorumException}, the error is logged and only its connection is
+ * closed.</td></tr>
+ * </table>
+ */
+public interface ListenerService {
+    /** Implements {@link ClientTransportContext#listen}. */
+    ClientTransport listen(
+            ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers);
+}

@@ -22,7 +22,7 @@ record PageCommand(String page, int line, boolean console, String text) {
     private static final Pattern PROGRAM = Pattern.compile(
             "(?:KVORUM_JAVA_OPTS=(?:\"[^\"]*\"|\\S+)|"
                     + "(?:\\$ )?(?:etcdctl|etcdutl|(?:\\./|bin/)?kvorum(?:ctl|utl)?|curl|mvn|java|jcmd|openssl|promtool|taskset|docker"
-                    + "|kubectl|systemctl|nc|micromamba|apt-get|ulimit|\\.ci/run|(?:benchmarks|simulation|distribution/target)/\\S+)\\s.+)",
+                    + "|kubectl|systemctl|nc|redis-cli|micromamba|apt-get|ulimit|\\.ci/run|(?:benchmarks|simulation|distribution/target)/\\S+)\\s.+)",
             Pattern.DOTALL);
 
     /** Rules say what is typed into etcd's tools to see a behaviour, and tests name them. */

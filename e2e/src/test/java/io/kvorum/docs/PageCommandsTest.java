@@ -87,6 +87,6 @@ final class PageCommandsTest {
 
     @Test
     void aCommandInABlockOfTextIsFoundAllTheSame() {
-        assertThat(PageCommand.all()).extracting(PageCommand::text).anyMatch(text -> text.startsWith("$ nc "));
+        assertThat(PageCommand.all()).extracting(PageCommand::text).anyMatch(text -> text.startsWith("$ redis-cli "));
     }
 }

@@ -58,6 +58,7 @@
     <module>extensions/spring-integration</module>
 
     <module>tools/client</module>
+    <module>tools/cli</module>
     <module>tools/ctl</module>
     <module>tools/utl</module>
 
@@ -193,6 +194,11 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -17,10 +17,9 @@
   </properties>
 
   <dependencies>
-    <!-- Command lines are read and answered as those of kvorumctl -->
     <dependency>
       <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-ctl</artifactId>
+      <artifactId>kvorum-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
@@ -51,6 +50,10 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -258,6 +258,30 @@ final class ArchitectureTest {
             .resideInAnyPackage("io.kvorum.utl..", "io.kvorum.state..", "io.kvorum.server..");
 
     @ArchTest
+    static final ArchRule theOfflineToolsDoNotDependOnKvorumctl = noClasses()
+            .that()
+            .resideInAPackage("io.kvorum.utl..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.kvorum.ctl..");
+
+    /** Every command of kvorumctl loads it, from a class path without the server. */
+    @ArchTest
+    static final ArchRule theCommandLineLibraryDependsOnNoToolOrServer = classes()
+            .that()
+            .resideInAPackage("io.kvorum.cli..")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..",
+                    "com.google.protobuf..",
+                    "org.jspecify.annotations",
+                    "io.kvorum.cli..",
+                    "io.kvorum.client.keys",
+                    "io.kvorum.formats",
+                    "io.kvorum.api.*pb");
+
+    @ArchTest
     static final ArchRule theCoreTakesTheWorldFromItsRuntime = noClasses()
             .that()
             .resideInAnyPackage("io.kvorum.state..", "io.kvorum.engine..", "io.kvorum.raft..", "io.kvorum.memory..")
@@ -322,6 +346,7 @@ final class ArchitectureTest {
             .and(noCycles("io.kvorum.engine.(**)"))
             .and(noCycles("io.kvorum.api.(**)"))
             .and(noCycles("io.kvorum.client.(**)"))
+            .and(noCycles("io.kvorum.cli.(**)"))
             .and(noCycles("io.kvorum.utl.(**)"))
             .and(noCycles("io.kvorum.tck.(**)"))
             .and(noCycles("io.kvorum.simulation.(**)"));

@@ -27,7 +27,7 @@ final class ModulePathIT {
     private static final Path LIBRARIES = PackagedServer.HOME.resolve("lib");
 
     /** Jars of the archive that {@code kvorum-member} does not bring. */
-    private static final String NOT_EMBEDDED = "(kvorum-ctl|kvorum-utl|jline|logback|jul-to-slf4j)-.*";
+    private static final String NOT_EMBEDDED = "(kvorum-cli|kvorum-ctl|kvorum-utl|jline|logback|jul-to-slf4j)-.*";
 
     @TempDir
     static Path classes;

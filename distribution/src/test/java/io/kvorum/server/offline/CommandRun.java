@@ -2,12 +2,11 @@ package io.kvorum.server.offline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.NoProcess;
+import io.kvorum.cli.Output;
 import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.NoProcess;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.command.Catalogue;
-import io.kvorum.utl.Commands;
+import io.kvorum.utl.OfflineProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,17 +37,16 @@ record CommandRun(String out, String error, int status) {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output out = Output.standard(written);
-        int status = Program.run(
-                new Invocation(
-                        program,
-                        List.of(line.split(" ")),
-                        Map.of(),
-                        directory,
-                        InputStream.nullInputStream(),
-                        out,
-                        Output.error(said, out),
-                        new NoProcess()),
-                program.equals("kvorumutl") ? Commands.of(program) : Catalogue.root());
+        Invocation invocation = new Invocation(
+                program,
+                List.of(line.split(" ")),
+                Map.of(),
+                directory,
+                InputStream.nullInputStream(),
+                out,
+                Output.error(said, out),
+                new NoProcess());
+        int status = program.equals("kvorumutl") ? OfflineProgram.run(invocation) : Program.run(invocation);
         return new CommandRun(text(written, directory), text(said, directory), status);
     }
 

@@ -1,12 +1,12 @@
 package io.kvorum.server.offline;
 
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.NoProcess;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.NoProcess;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.cli.Surroundings;
-import io.kvorum.utl.Commands;
+import io.kvorum.utl.OfflineProgram;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -72,9 +72,7 @@ final class UndeleteRun implements Surroundings {
     @Override
     public int run(ProcessBuilder program) {
         List<String> words = program.command().subList(1, program.command().size());
-        return Program.run(
-                invocation("kvorumutl", words, InputStream.nullInputStream(), new NoProcess()),
-                Commands.of("kvorumutl"));
+        return OfflineProgram.run(invocation("kvorumutl", words, InputStream.nullInputStream(), new NoProcess()));
     }
 
     @Override

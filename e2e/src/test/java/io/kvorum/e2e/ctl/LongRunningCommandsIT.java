@@ -2,11 +2,11 @@ package io.kvorum.e2e.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.NoProcess;
+import io.kvorum.cli.Output;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.NoProcess;
-import io.kvorum.ctl.cli.Output;
 import io.kvorum.e2e.Http;
 import io.kvorum.server.Kvorum;
 import io.kvorum.testing.Await;

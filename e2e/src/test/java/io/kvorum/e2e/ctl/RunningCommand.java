@@ -1,10 +1,10 @@
 package io.kvorum.e2e.ctl;
 
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.cli.Surroundings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

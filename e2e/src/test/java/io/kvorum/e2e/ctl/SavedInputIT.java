@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
+import io.kvorum.cli.text.Text;
 import io.kvorum.client.EtcdClient;
-import io.kvorum.ctl.text.Text;
 import io.kvorum.testing.TestCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

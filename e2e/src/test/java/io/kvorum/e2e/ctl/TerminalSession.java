@@ -2,11 +2,11 @@ package io.kvorum.e2e.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.cli.Surroundings;
 import io.kvorum.ctl.terminal.TerminalOwner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

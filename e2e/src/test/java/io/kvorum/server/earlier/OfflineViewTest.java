@@ -2,11 +2,10 @@ package io.kvorum.server.earlier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.NoProcess;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.utl.Commands;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.NoProcess;
+import io.kvorum.cli.Output;
+import io.kvorum.utl.OfflineProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +78,7 @@ final class OfflineViewTest {
                 out,
                 Output.error(written, out),
                 new NoProcess());
-        int status = Program.run(invocation, Commands.of("kvorumutl"));
+        int status = OfflineProgram.run(invocation);
         String text = written.toString(StandardCharsets.UTF_8);
         assertThat(status).as(text).isZero();
         return text;

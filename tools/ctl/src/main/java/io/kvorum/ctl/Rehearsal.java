@@ -1,7 +1,9 @@
 package io.kvorum.ctl;
 
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.process.CallerEnvironment;
+import io.kvorum.cli.process.ProcessSurroundings;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

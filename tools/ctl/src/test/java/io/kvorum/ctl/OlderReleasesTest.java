@@ -2,9 +2,9 @@ package io.kvorum.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.NoProcess;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.NoProcess;
+import io.kvorum.cli.Output;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

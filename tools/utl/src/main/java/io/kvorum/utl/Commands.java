@@ -1,11 +1,11 @@
 package io.kvorum.utl;
 
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.command.Completion;
-import io.kvorum.ctl.command.Information;
-import io.kvorum.ctl.command.Versions;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.help.Completion;
+import io.kvorum.cli.help.Information;
+import io.kvorum.cli.help.Versions;
 import io.kvorum.utl.archive.ArchiveCommand;
 import io.kvorum.utl.command.Defrag;
 import io.kvorum.utl.command.HashKv;

@@ -1,6 +1,6 @@
 package io.kvorum.utl;
 
-import io.kvorum.ctl.command.CommandsPage;
+import io.kvorum.cli.manual.CommandReference;
 
 /** Generates the command reference from the commands' help texts. */
 public final class CommandsOnFilesPage {
@@ -8,7 +8,7 @@ public final class CommandsOnFilesPage {
 
     /** The page in Markdown. */
     public static String text() {
-        String page = CommandsPage.of(Commands.of("kvorumutl"), """
+        String page = CommandReference.of(Commands.of("kvorumutl"), """
                 # kvorumutl
 
                 `kvorumutl` works offline, on the data directories of stopped members and on snapshot files of Kvorum and etcd.

@@ -10,6 +10,6 @@ public final class Main {
      * @param arguments the program name, followed by the command-line arguments
      */
     public static void main(String[] arguments) {
-        io.kvorum.ctl.Main.run(arguments, Commands.of(arguments[0]));
+        new OfflineProgram().executeAndExit(arguments);
     }
 }

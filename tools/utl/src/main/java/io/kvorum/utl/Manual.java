@@ -1,7 +1,7 @@
 package io.kvorum.utl;
 
-import io.kvorum.ctl.manual.Manuals;
-import io.kvorum.ctl.manual.ProgramManual;
+import io.kvorum.cli.manual.ManualFiles;
+import io.kvorum.cli.manual.ProgramManual;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +36,8 @@ public final class Manual {
      * @param arguments the directory for manual pages, the version, and the version's timestamp
      */
     public static void main(String[] arguments) throws IOException {
-        ProgramManual page = new ProgramManual(Commands.of(PROGRAM), PROGRAM, arguments[1], Manuals.date(arguments[2]));
-        Manuals.write(Path.of(arguments[0]), PROGRAM + ".1", page.source(DESCRIPTION, MORE));
+        ProgramManual page =
+                new ProgramManual(Commands.of(PROGRAM), PROGRAM, arguments[1], ManualFiles.date(arguments[2]));
+        ManualFiles.write(Path.of(arguments[0]), PROGRAM + ".1", page.source(DESCRIPTION, MORE));
     }
 }

@@ -1,9 +1,8 @@
 package io.kvorum.utl;
 
-import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.NoProcess;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.NoProcess;
+import io.kvorum.cli.Output;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.state.etcdfile.Bucket;
@@ -56,17 +55,15 @@ public final class Rehearsal {
 
     private static void run(String command, Path place) {
         Output out = Output.standard(OutputStream.nullOutputStream());
-        Program.run(
-                new Invocation(
-                        "kvorumutl",
-                        List.of(command.split(" ")),
-                        Map.of(),
-                        place,
-                        InputStream.nullInputStream(),
-                        out,
-                        Output.error(OutputStream.nullOutputStream(), out),
-                        new NoProcess()),
-                Commands.of("kvorumutl"));
+        OfflineProgram.run(new Invocation(
+                "kvorumutl",
+                List.of(command.split(" ")),
+                Map.of(),
+                place,
+                InputStream.nullInputStream(),
+                out,
+                Output.error(OutputStream.nullOutputStream(), out),
+                new NoProcess()));
     }
 
     private static void writeSnapshot(Path file) throws IOException {

@@ -2,10 +2,9 @@ package io.kvorum.utl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.ctl.Program;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.NoProcess;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.NoProcess;
+import io.kvorum.cli.Output;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,17 +34,15 @@ final class CommandsOnFilesTest {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output out = Output.standard(written);
-        int status = Program.run(
-                new Invocation(
-                        program,
-                        List.of(arguments),
-                        Map.of(),
-                        directory,
-                        InputStream.nullInputStream(),
-                        out,
-                        Output.error(said, out),
-                        new NoProcess()),
-                Commands.of(program));
+        int status = OfflineProgram.run(new Invocation(
+                program,
+                List.of(arguments),
+                Map.of(),
+                directory,
+                InputStream.nullInputStream(),
+                out,
+                Output.error(said, out),
+                new NoProcess()));
         return new Result(written.toString(StandardCharsets.UTF_8), said.toString(StandardCharsets.UTF_8), status);
     }
 

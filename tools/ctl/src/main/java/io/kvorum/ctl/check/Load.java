@@ -1,6 +1,6 @@
 package io.kvorum.ctl.check;
 
-import io.kvorum.ctl.cli.Failure;
+import io.kvorum.cli.Failure;
 
 /**
  * The workload of {@code check} (T336, T337).

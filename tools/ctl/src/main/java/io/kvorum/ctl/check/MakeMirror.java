@@ -1,12 +1,12 @@
 package io.kvorum.ctl.check;
 
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Flag.Kind;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Flag.Kind;
+import io.kvorum.cli.Invocation;
 import io.kvorum.ctl.server.Connection;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
@@ -49,7 +49,7 @@ public final class MakeMirror implements Action {
         Failure.require(line.words().size() == 1, "make-mirror takes one destination argument");
         Login login =
                 Login.of(line.text("dest-user"), line.text("dest-password"), "Destination Password: ", invocation);
-        io.kvorum.ctl.cli.Variables.apply(line, invocation);
+        io.kvorum.cli.Variables.apply(line, invocation);
         ConnectionFlags flags = ConnectionFlags.of(line, invocation);
         Session.printer(line, invocation);
         Failure.require(

@@ -2,15 +2,15 @@ package io.kvorum.ctl.cluster;
 
 import io.kvorum.api.etcdserverpb.DefragmentRequest;
 import io.kvorum.api.etcdserverpb.DefragmentResponse;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.process.Progress;
+import io.kvorum.cli.text.Durations;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.EachEndpoint;
-import io.kvorum.ctl.session.Progress;
-import io.kvorum.ctl.text.Durations;
 
 /** Defragments the servers one at a time, returning unused space to the file system (T246–T248). */
 public final class Defrag implements Action {

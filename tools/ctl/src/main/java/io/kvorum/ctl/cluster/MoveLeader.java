@@ -4,16 +4,16 @@ import io.kvorum.api.etcdserverpb.MoveLeaderRequest;
 import io.kvorum.api.etcdserverpb.MoveLeaderResponse;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.api.etcdserverpb.StatusResponse;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.text.Numbers;
 import io.kvorum.ctl.output.AdministrationViews;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.EachEndpoint;
 import io.kvorum.ctl.session.Session;
-import io.kvorum.ctl.text.Numbers;
 
 /** Transfers leadership to another member, with a request to the current leader (T249–T254). */
 public final class MoveLeader implements Action {

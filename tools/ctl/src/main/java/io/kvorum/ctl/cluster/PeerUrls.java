@@ -1,7 +1,7 @@
 package io.kvorum.ctl.cluster;
 
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.text.Quoted;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.text.Quoted;
 import java.util.List;
 
 /** Rejects invalid peer URLs before a request is sent (T219). */

@@ -2,17 +2,17 @@ package io.kvorum.ctl.cluster;
 
 import io.kvorum.api.etcdserverpb.SnapshotRequest;
 import io.kvorum.api.etcdserverpb.SnapshotResponse;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.process.Progress;
+import io.kvorum.cli.text.FileProblem;
 import io.kvorum.ctl.server.Answers;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.ConnectionFlags;
-import io.kvorum.ctl.session.FileProblem;
-import io.kvorum.ctl.session.Progress;
 import io.kvorum.ctl.session.Session;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -44,7 +44,7 @@ public final class Snapshot implements Action {
     public void run(CommandLine line, Invocation invocation) {
         Failure.require(line.words().size() == 1, "snapshot save expects one argument <filename>");
         String name = line.words().get(0);
-        io.kvorum.ctl.cli.Variables.apply(line, invocation);
+        io.kvorum.cli.Variables.apply(line, invocation);
         ConnectionFlags flags = ConnectionFlags.of(line, invocation);
         Session.printer(line, invocation);
         List<String> endpoints = flags.endpoints();

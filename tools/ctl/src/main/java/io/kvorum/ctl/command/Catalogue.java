@@ -1,10 +1,12 @@
 package io.kvorum.ctl.command;
 
+import io.kvorum.cli.Command;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Flag.Kind;
+import io.kvorum.cli.help.Completion;
+import io.kvorum.cli.help.Information;
 import io.kvorum.ctl.check.Check;
 import io.kvorum.ctl.check.MakeMirror;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Flag.Kind;
 import io.kvorum.ctl.cluster.Administration;
 import io.kvorum.ctl.cluster.Defrag;
 import io.kvorum.ctl.cluster.Endpoint;

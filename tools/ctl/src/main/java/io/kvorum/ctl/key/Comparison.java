@@ -3,10 +3,10 @@ package io.kvorum.ctl.key;
 import io.kvorum.api.etcdserverpb.Compare;
 import io.kvorum.api.etcdserverpb.Compare.CompareResult;
 import io.kvorum.api.etcdserverpb.Compare.CompareTarget;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.text.Numbers;
-import io.kvorum.ctl.text.Quoted;
-import io.kvorum.ctl.text.Text;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.text.Numbers;
+import io.kvorum.cli.text.Quoted;
+import io.kvorum.cli.text.Text;
 
 /** A line such as {@code value("key") = "text"} (T113, T121–T124). */
 final class Comparison {

@@ -2,18 +2,18 @@ package io.kvorum.ctl.key;
 
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.DeleteRangeResponse;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.process.Pause;
+import io.kvorum.cli.process.Progress;
+import io.kvorum.cli.text.Quoted;
 import io.kvorum.ctl.output.DeleteView;
 import io.kvorum.ctl.session.KeyRange;
-import io.kvorum.ctl.session.Pause;
-import io.kvorum.ctl.session.Progress;
 import io.kvorum.ctl.session.Session;
-import io.kvorum.ctl.text.Quoted;
 import java.util.List;
 
 /** Removes keys (T100–T108). */

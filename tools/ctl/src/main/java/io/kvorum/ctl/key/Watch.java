@@ -1,15 +1,15 @@
 package io.kvorum.ctl.key;
 
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.InputLines;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Parser;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.InputLines;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Parser;
+import io.kvorum.cli.text.Words;
 import io.kvorum.ctl.session.Session;
-import io.kvorum.ctl.text.Words;
 import java.io.BufferedInputStream;
 import java.util.List;
 

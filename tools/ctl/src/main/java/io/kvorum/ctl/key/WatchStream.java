@@ -2,15 +2,15 @@ package io.kvorum.ctl.key;
 
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.text.Quoted;
 import io.kvorum.client.WatchGroup;
 import io.kvorum.client.error.EtcdException;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.output.WatchView;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Session;
 import io.kvorum.ctl.session.StartedProgram;
-import io.kvorum.ctl.text.Quoted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

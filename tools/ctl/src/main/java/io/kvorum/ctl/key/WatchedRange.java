@@ -2,10 +2,10 @@ package io.kvorum.ctl.key;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.text.Ranges;
-import io.kvorum.ctl.text.Text;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.text.Ranges;
+import io.kvorum.cli.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 

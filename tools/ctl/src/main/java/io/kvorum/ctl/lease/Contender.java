@@ -1,12 +1,12 @@
 package io.kvorum.ctl.lease;
 
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.KeptLease;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.error.LeaseLostException;
 import io.kvorum.client.recipe.Ownership;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.output.RangeView;
 import io.kvorum.ctl.session.Session;
 import java.time.Duration;

@@ -1,20 +1,20 @@
 package io.kvorum.ctl.lease;
 
 import io.kvorum.api.etcdserverpb.RangeResponse;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.text.Text;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.recipe.Leader;
 import io.kvorum.client.recipe.LeaderElection;
 import io.kvorum.client.recipe.Subscription;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.output.RangeView;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Session;
-import io.kvorum.ctl.text.Text;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,13 +2,13 @@ package io.kvorum.ctl.lease;
 
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.output.Ids;
 import io.kvorum.client.KeptLease;
 import io.kvorum.client.error.EtcdException;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.output.Ids;
 import io.kvorum.ctl.output.LeaseViews;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;

@@ -9,17 +9,17 @@ import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.text.Numbers;
 import io.kvorum.ctl.output.LeaseViews;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Session;
-import io.kvorum.ctl.text.Numbers;
 
 /** The {@code lease} command (T160–T178). */
 public final class Lease implements Action {

@@ -1,5 +1,8 @@
 package io.kvorum.ctl.manual;
 
+import io.kvorum.cli.manual.ManualFiles;
+import io.kvorum.cli.manual.ProgramManual;
+import io.kvorum.cli.manual.ServerManual;
 import io.kvorum.ctl.command.Catalogue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,8 +11,6 @@ import java.util.List;
 
 /** Writes the manual pages of the client and the server for the distribution archive. kvorumutl writes its own. */
 public final class Manuals {
-    private static final int DATE = 10;
-
     private static final String DESCRIPTION = """
             Command-line client for Kvorum and etcd. Run under the name etcdctl, for example through a link, it behaves exactly like
             etcdctl 3.7, without Kvorum's additions. With ETCDCTL_API=2 it offers the commands of etcd's v2 API.
@@ -42,28 +43,13 @@ public final class Manuals {
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[0]);
         String version = arguments[2];
-        String date = date(arguments[3]);
-        write(folder, "kvorumctl.1", ctl(version, date));
-        write(folder, "kvorum.8", ServerManual.source(Files.readString(Path.of(arguments[1])), version, date));
+        String date = ManualFiles.date(arguments[3]);
+        ManualFiles.write(folder, "kvorumctl.1", ctl(version, date));
+        ManualFiles.write(
+                folder, "kvorum.8", ServerManual.source(Files.readString(Path.of(arguments[1])), version, date));
     }
 
     static String ctl(String version, String date) {
         return new ProgramManual(Catalogue.root(), "kvorumctl", version, date).source(DESCRIPTION, MORE);
-    }
-
-    /** The date part of a timestamp such as 2026-12-24T00:00:00Z. */
-    public static String date(String time) {
-        return time.substring(0, DATE);
-    }
-
-    /**
-     * Writes a page.
-     *
-     * @param folder has a subdirectory for each section
-     * @param name with the section, such as {@code kvorumctl.1}
-     */
-    public static void write(Path folder, String name, String source) throws IOException {
-        Path section = Files.createDirectories(folder.resolve("man" + name.substring(name.length() - 1)));
-        Files.writeString(section.resolve(name), source);
     }
 }

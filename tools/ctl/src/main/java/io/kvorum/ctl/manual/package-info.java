@@ -1,7 +1,4 @@
-/**
- * Manual pages, generated when the distribution archive is built: for the tools from their commands, and for the server from its settings
- * page. No command loads this package.
- */
+/** Writes the manual pages of {@code kvorumctl} and the server during the build. No command loads this package. */
 @NullMarked
 package io.kvorum.ctl.manual;
 

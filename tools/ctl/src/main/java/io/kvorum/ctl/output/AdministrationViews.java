@@ -5,7 +5,10 @@ import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
 import io.kvorum.api.etcdserverpb.DowngradeResponse;
 import io.kvorum.api.etcdserverpb.MoveLeaderResponse;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.View;
 
 /** What {@code alarm}, {@code move-leader} and {@code downgrade} show (T250, T260, T347–T350). */
 public final class AdministrationViews {

@@ -8,9 +8,12 @@ import io.kvorum.api.etcdserverpb.AuthRoleListResponse;
 import io.kvorum.api.etcdserverpb.AuthStatusResponse;
 import io.kvorum.api.etcdserverpb.AuthUserGetResponse;
 import io.kvorum.api.etcdserverpb.AuthUserListResponse;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.text.Quoted;
-import io.kvorum.ctl.text.Ranges;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.View;
+import io.kvorum.cli.text.Quoted;
+import io.kvorum.cli.text.Ranges;
 
 /** The output of the user and role commands that change nothing (T282–T305). */
 public final class AuthViews {

@@ -2,7 +2,10 @@ package io.kvorum.ctl.output;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.View;
 
 /** The output of a change that returns no data: a confirmation message, or the response header. */
 public class Change extends View {

@@ -3,10 +3,12 @@ package io.kvorum.ctl.output;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.DeleteRangeResponse;
 import io.kvorum.api.mvccpb.KeyValue;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
 
 /** The output of {@code del} (T101–T103). */
-public final class DeleteView extends View {
+public final class DeleteView extends OperationView {
     private final DeleteRangeResponse response;
 
     public DeleteView(DeleteRangeResponse response) {

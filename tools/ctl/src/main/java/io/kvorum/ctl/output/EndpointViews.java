@@ -2,8 +2,11 @@ package io.kvorum.ctl.output;
 
 import io.kvorum.api.etcdserverpb.HashKVResponse;
 import io.kvorum.api.etcdserverpb.StatusResponse;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.text.Sizes;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.View;
+import io.kvorum.cli.text.Sizes;
 import java.util.List;
 
 /** What {@code endpoint} shows of each endpoint (T231–T244). */

@@ -9,8 +9,12 @@ import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
 import io.kvorum.api.etcdserverpb.LeaseStatus;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Ids;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.View;
 import java.util.ArrayList;
 import java.util.List;
 

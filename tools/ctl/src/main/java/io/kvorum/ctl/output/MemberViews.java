@@ -5,7 +5,12 @@ import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.api.etcdserverpb.MemberAddResponse;
 import io.kvorum.api.etcdserverpb.MemberListResponse;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Ids;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.Table;
+import io.kvorum.cli.output.View;
 import java.util.List;
 
 /** What the commands about members show (T205–T213). */

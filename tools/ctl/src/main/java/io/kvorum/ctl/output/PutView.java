@@ -2,10 +2,12 @@ package io.kvorum.ctl.output;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.PutResponse;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
 
 /** The output of {@code put} (T61–T63). */
-public final class PutView extends View {
+public final class PutView extends OperationView {
     private final PutResponse response;
 
     public PutView(PutResponse response) {

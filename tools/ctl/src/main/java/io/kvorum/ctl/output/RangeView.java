@@ -2,10 +2,12 @@ package io.kvorum.ctl.output;
 
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.mvccpb.KeyValue;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
 
 /** The output of {@code get} (T81–T84). */
-public final class RangeView extends View {
+public final class RangeView extends OperationView {
     private final RangeResponse response;
     private final Iterable<KeyValue> rows;
     private final boolean valuesOnly;

@@ -2,7 +2,7 @@ package io.kvorum.ctl.output;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.mvccpb.KeyValue;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
 
 /** A row in the simple format: its key on a line, its value on the next. */
 final class RowText {

@@ -1,6 +1,10 @@
 package io.kvorum.ctl.output;
 
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.Table;
+import io.kvorum.cli.output.View;
 import java.util.List;
 
 /**

@@ -3,10 +3,12 @@ package io.kvorum.ctl.output;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.ResponseOp;
 import io.kvorum.api.etcdserverpb.TxnResponse;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
 
 /** The output of {@code txn} (T116–T119). */
-public final class TxnView extends View {
+public final class TxnView extends OperationView {
     private final TxnResponse response;
 
     public TxnView(TxnResponse response) {
@@ -48,7 +50,7 @@ public final class TxnView extends View {
     }
 
     /** The input of {@code txn} cannot express a nested transaction. */
-    private static View view(ResponseOp part) {
+    private static OperationView view(ResponseOp part) {
         if (part.hasResponseRange()) {
             return new RangeView(part.getResponseRange(), false);
         }

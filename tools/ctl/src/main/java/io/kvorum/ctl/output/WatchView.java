@@ -3,7 +3,10 @@ package io.kvorum.ctl.output;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
-import io.kvorum.ctl.cli.Output;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.Fields;
+import io.kvorum.cli.output.Json;
+import io.kvorum.cli.output.View;
 
 /** The events of a watch (T141–T143). */
 public final class WatchView extends View {

@@ -1,4 +1,4 @@
-/** Command output: each server response has a {@link io.kvorum.ctl.output.View}, which implements all formats that the command supports. */
+/** Command output: each server response has a {@link io.kvorum.cli.output.View}, which implements all formats that the command supports. */
 @NullMarked
 package io.kvorum.ctl.output;
 

@@ -1,9 +1,9 @@
 package io.kvorum.ctl.server;
 
+import io.kvorum.cli.Invocation;
 import io.kvorum.client.ClientBuilder;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
-import io.kvorum.ctl.cli.Invocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.kvorum.ctl.session;
 
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
 import io.kvorum.client.DnsDiscovery;
 import io.kvorum.client.error.EtcdException;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.server.Connection;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;

@@ -1,7 +1,7 @@
 package io.kvorum.ctl.session;
 
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
 
 /** Parses {@code --consistency}. */
 public final class Consistency {

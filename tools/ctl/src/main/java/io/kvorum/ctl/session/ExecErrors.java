@@ -1,8 +1,8 @@
 package io.kvorum.ctl.session;
 
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.text.Quoted;
-import io.kvorum.ctl.text.Text;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.text.Quoted;
+import io.kvorum.cli.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

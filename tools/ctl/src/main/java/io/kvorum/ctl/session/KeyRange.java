@@ -1,10 +1,10 @@
 package io.kvorum.ctl.session;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.text.Ranges;
-import io.kvorum.ctl.text.Text;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.text.Ranges;
+import io.kvorum.cli.text.Text;
 import java.util.List;
 
 /**

@@ -1,6 +1,7 @@
 package io.kvorum.ctl.session;
 
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.process.Passwords;
 
 /**
  * The credentials of a command.

@@ -2,12 +2,12 @@ package io.kvorum.ctl.session;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Variables;
-import io.kvorum.ctl.output.Printer;
-import io.kvorum.ctl.output.View;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Variables;
+import io.kvorum.cli.output.Printer;
+import io.kvorum.cli.output.View;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 

@@ -1,6 +1,6 @@
 package io.kvorum.ctl.session;
 
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Invocation;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

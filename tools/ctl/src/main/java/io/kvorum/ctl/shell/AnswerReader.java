@@ -1,6 +1,6 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.text.Text;
+import io.kvorum.cli.text.Text;
 import java.io.InputStream;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;

@@ -1,15 +1,15 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Dispatch;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.cli.Parser;
-import io.kvorum.ctl.cli.Surroundings;
-import io.kvorum.ctl.cli.Variables;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Dispatch;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.Parser;
+import io.kvorum.cli.Surroundings;
+import io.kvorum.cli.Variables;
 import io.kvorum.ctl.session.ConnectionFlags;
 import java.io.InputStream;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Parser;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Parser;
 import io.kvorum.ctl.server.ServerFailure;
 import java.util.ArrayList;
 import java.util.List;

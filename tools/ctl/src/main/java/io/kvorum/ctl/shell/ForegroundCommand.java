@@ -1,8 +1,8 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.cli.Surroundings;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.server.ServerPool;
 import io.kvorum.ctl.terminal.TerminalOwner;
 import java.io.IOException;

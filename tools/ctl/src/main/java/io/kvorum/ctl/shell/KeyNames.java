@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.cli.text.Ranges;
+import io.kvorum.cli.text.Text;
 import io.kvorum.ctl.server.Server;
-import io.kvorum.ctl.text.Ranges;
-import io.kvorum.ctl.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Surroundings;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.server.ServerPool;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

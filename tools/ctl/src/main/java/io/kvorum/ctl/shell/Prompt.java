@@ -1,7 +1,7 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
 import io.kvorum.ctl.server.Connection;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerPool;

@@ -1,6 +1,6 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Invocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

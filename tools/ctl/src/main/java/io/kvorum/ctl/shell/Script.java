@@ -1,9 +1,9 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.InputLines;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.cli.Surroundings;
+import io.kvorum.cli.InputLines;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.server.ServerPool;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class Script {
         }
         if (!lines.toString().isBlank()) {
             invocation.error().line("Error: unterminated quote at the end of the input");
-            return io.kvorum.ctl.cli.Failure.INVALID_INPUT;
+            return io.kvorum.cli.Failure.INVALID_INPUT;
         }
         return failed;
     }

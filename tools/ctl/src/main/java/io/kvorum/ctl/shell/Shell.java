@@ -1,11 +1,11 @@
 package io.kvorum.ctl.shell;
 
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
 import io.kvorum.ctl.server.ServerPool;
 
 /** Runs many commands on one connection. */

@@ -1,6 +1,6 @@
 package io.kvorum.ctl.terminal;
 
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Invocation;
 import java.io.IOException;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;

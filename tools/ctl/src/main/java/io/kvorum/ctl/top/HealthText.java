@@ -3,7 +3,7 @@ package io.kvorum.ctl.top;
 import io.kvorum.api.kvorumpb.ClusterHealthResponse;
 import io.kvorum.api.kvorumpb.MemberHealth;
 import io.kvorum.api.kvorumpb.SnapshotTransfer;
-import io.kvorum.ctl.text.Sizes;
+import io.kvorum.cli.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.kvorum.ctl.top;
 
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.process.Pause;
 import io.kvorum.ctl.server.ServerFailure;
-import io.kvorum.ctl.session.Pause;
 import io.kvorum.ctl.terminal.OpenedTerminal;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.kvorum.ctl.top;
 
-import io.kvorum.ctl.text.Sizes;
+import io.kvorum.cli.text.Sizes;
 import java.util.Locale;
 
 /** What is shown of each member, in this order. */

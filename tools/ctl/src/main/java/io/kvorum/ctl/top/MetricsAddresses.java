@@ -1,6 +1,6 @@
 package io.kvorum.ctl.top;
 
-import io.kvorum.ctl.cli.Failure;
+import io.kvorum.cli.Failure;
 import io.kvorum.ctl.metrics.MetricsPage;
 import io.kvorum.ctl.metrics.MetricsReader;
 import java.io.IOException;

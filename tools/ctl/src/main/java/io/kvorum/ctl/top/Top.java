@@ -1,18 +1,18 @@
 package io.kvorum.ctl.top;
 
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Flag.Kind;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Variables;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Flag.Kind;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Variables;
+import io.kvorum.cli.output.Printer;
+import io.kvorum.cli.process.Pause;
 import io.kvorum.ctl.metrics.MetricsReader;
-import io.kvorum.ctl.output.Printer;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.ConnectionFlags;
-import io.kvorum.ctl.session.Pause;
 import io.kvorum.ctl.session.Session;
 import java.util.List;
 

@@ -1,9 +1,11 @@
 package io.kvorum.ctl.undelete;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.extract.ArchiveExtract;
+import io.kvorum.cli.extract.KeyFile;
 import io.kvorum.ctl.session.StartedProgram;
 import java.io.IOException;
 import java.net.URI;

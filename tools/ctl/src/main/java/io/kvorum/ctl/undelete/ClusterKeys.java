@@ -10,6 +10,7 @@ import io.kvorum.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.cli.extract.Deletions;
 import io.kvorum.client.Watcher;
 import io.kvorum.client.error.CompactedException;
 import io.kvorum.client.error.EtcdException;

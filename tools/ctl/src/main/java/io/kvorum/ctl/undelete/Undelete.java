@@ -1,17 +1,18 @@
 package io.kvorum.ctl.undelete;
 
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.extract.KeyFile;
+import io.kvorum.cli.process.Passwords;
+import io.kvorum.cli.process.Progress;
+import io.kvorum.cli.text.Text;
+import io.kvorum.cli.text.TypedTime;
 import io.kvorum.client.keys.KeyPrefix;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.server.ServerFailure;
-import io.kvorum.ctl.session.Passwords;
-import io.kvorum.ctl.session.Progress;
 import io.kvorum.ctl.session.Session;
-import io.kvorum.ctl.text.Text;
-import io.kvorum.ctl.text.TypedTime;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

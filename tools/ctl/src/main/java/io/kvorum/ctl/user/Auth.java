@@ -10,11 +10,11 @@ import io.kvorum.api.etcdserverpb.AuthStatusRequest;
 import io.kvorum.api.etcdserverpb.AuthStatusResponse;
 import io.kvorum.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.kvorum.api.etcdserverpb.AuthUserGrantRoleResponse;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
 import io.kvorum.ctl.output.AuthViews;
 import io.kvorum.ctl.session.Session;
 

@@ -17,17 +17,17 @@ import io.kvorum.api.etcdserverpb.AuthUserListRequest;
 import io.kvorum.api.etcdserverpb.AuthUserListResponse;
 import io.kvorum.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.kvorum.api.etcdserverpb.AuthUserRevokeRoleResponse;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.process.Passwords;
+import io.kvorum.cli.text.Text;
 import io.kvorum.ctl.output.AuthViews;
 import io.kvorum.ctl.output.Change;
-import io.kvorum.ctl.session.Passwords;
 import io.kvorum.ctl.session.Session;
-import io.kvorum.ctl.text.Text;
 import java.util.List;
 
 /** Users (T270–T287). */

@@ -73,7 +73,7 @@ final class Options {
             if (kind == Kind.NUMBER) {
                 Long.parseLong(value);
             } else if (kind == Kind.DURATION) {
-                io.kvorum.ctl.text.Durations.nanoseconds(value);
+                io.kvorum.cli.text.Durations.nanoseconds(value);
             }
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(

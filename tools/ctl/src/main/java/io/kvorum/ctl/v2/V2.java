@@ -1,8 +1,8 @@
 package io.kvorum.ctl.v2;
 
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
 import io.kvorum.client.TlsOptions;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
 import io.kvorum.ctl.v2.Options.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -187,7 +187,7 @@ public final class V2 {
             endpoints.add(url);
         }
         boolean isShown = global.isOn("debug");
-        int limit = (int) (io.kvorum.ctl.text.Durations.nanoseconds(global.text("timeout", "2s")) / 1_000_000);
+        int limit = (int) (io.kvorum.cli.text.Durations.nanoseconds(global.text("timeout", "2s")) / 1_000_000);
         Http http = new Http(endpoints, Math.max(1, limit), tls(global), isShown, invocation.error());
         String user = setting(global, "username", "ETCDCTL_USERNAME");
         if (!user.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.kvorum.ctl.v2;
 
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Invocation;
 import io.kvorum.ctl.v2.Options.Kind;
 import java.io.IOException;
 import java.util.HashMap;

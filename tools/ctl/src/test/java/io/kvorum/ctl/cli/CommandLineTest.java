@@ -3,6 +3,10 @@ package io.kvorum.ctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Parser;
+import io.kvorum.cli.Usage;
 import io.kvorum.ctl.command.Catalogue;
 import java.util.List;
 import org.junit.jupiter.api.Test;

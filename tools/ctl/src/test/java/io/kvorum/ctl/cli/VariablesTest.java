@@ -3,6 +3,13 @@ package io.kvorum.ctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.Parser;
+import io.kvorum.cli.Surroundings;
+import io.kvorum.cli.Variables;
 import io.kvorum.ctl.command.Catalogue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

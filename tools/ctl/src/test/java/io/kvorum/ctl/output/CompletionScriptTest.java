@@ -3,6 +3,7 @@ package io.kvorum.ctl.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kvorum.cli.help.CompletionScript;
 import io.kvorum.ctl.command.Catalogue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.kvorum.utl.archive;
 
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.Flag;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.Flag;
 import io.kvorum.utl.command.RestoreDestination;
 
 /** {@code archive}: the commands for continuous backups. */

@@ -9,7 +9,7 @@ import io.kvorum.archive.format.ArchivedEntry;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.recovery.Replay;
 import io.kvorum.archive.recovery.Target;
-import io.kvorum.ctl.cli.Failure;
+import io.kvorum.cli.Failure;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.command.Command;

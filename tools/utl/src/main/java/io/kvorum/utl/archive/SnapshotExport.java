@@ -1,8 +1,8 @@
 package io.kvorum.utl.archive;
 
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.command.Versions;
-import io.kvorum.ctl.session.Progress;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.help.Versions;
+import io.kvorum.cli.process.Progress;
 import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.ReplicatedState;

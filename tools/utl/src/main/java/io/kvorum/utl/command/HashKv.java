@@ -1,12 +1,12 @@
 package io.kvorum.utl.command;
 
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.cli.Mistakes;
-import io.kvorum.ctl.output.Facts;
-import io.kvorum.ctl.output.Printer;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Mistakes;
+import io.kvorum.cli.output.Facts;
+import io.kvorum.cli.output.Printer;
 import io.kvorum.state.mvcc.KeyHash;
 import io.kvorum.utl.source.Source;
 import io.kvorum.utl.source.Sources;

@@ -1,11 +1,11 @@
 package io.kvorum.utl.command;
 
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.command.Versions;
-import io.kvorum.ctl.session.Progress;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.help.Versions;
+import io.kvorum.cli.process.Progress;
 import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.server.offline.SnapshotFile;

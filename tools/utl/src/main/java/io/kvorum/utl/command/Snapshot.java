@@ -1,15 +1,15 @@
 package io.kvorum.utl.command;
 
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Flag.Kind;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.output.Facts;
-import io.kvorum.ctl.output.Printer;
-import io.kvorum.ctl.session.Progress;
-import io.kvorum.ctl.text.Sizes;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Flag.Kind;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.output.Facts;
+import io.kvorum.cli.output.Printer;
+import io.kvorum.cli.process.Progress;
+import io.kvorum.cli.text.Sizes;
 import io.kvorum.utl.source.Source;
 import io.kvorum.utl.source.Sources;
 

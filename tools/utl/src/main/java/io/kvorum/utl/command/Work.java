@@ -1,12 +1,12 @@
 package io.kvorum.utl.command;
 
 import io.kvorum.api.error.KvorumException;
-import io.kvorum.ctl.cli.Action;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
-import io.kvorum.ctl.output.Printer;
+import io.kvorum.cli.Action;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
+import io.kvorum.cli.output.Printer;
 import io.kvorum.server.offline.EndedEarlyException;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.NewerDataException;
@@ -93,7 +93,7 @@ public final class Work implements Action {
         List<String> missing =
                 List.of(names).stream().filter(name -> !line.isGiven(name)).toList();
         if (!missing.isEmpty()) {
-            throw io.kvorum.ctl.cli.Mistakes.badFlag(
+            throw io.kvorum.cli.Mistakes.badFlag(
                     line.command(),
                     new IllegalArgumentException("required flag(s) \"" + String.join("\", \"", missing) + "\" not set"),
                     invocation);

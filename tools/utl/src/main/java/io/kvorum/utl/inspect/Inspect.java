@@ -1,10 +1,10 @@
 package io.kvorum.utl.inspect;
 
-import io.kvorum.ctl.cli.Command;
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.Command;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
 import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.utl.command.Work;

@@ -1,10 +1,10 @@
 package io.kvorum.utl.inspect;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Output;
-import io.kvorum.ctl.output.JsonText;
-import io.kvorum.ctl.text.Quoted;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Output;
+import io.kvorum.cli.output.JsonText;
+import io.kvorum.cli.text.Quoted;
 import java.util.Base64;
 import java.util.List;
 

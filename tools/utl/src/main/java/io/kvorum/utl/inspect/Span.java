@@ -1,6 +1,6 @@
 package io.kvorum.utl.inspect;
 
-import io.kvorum.ctl.cli.Failure;
+import io.kvorum.cli.Failure;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

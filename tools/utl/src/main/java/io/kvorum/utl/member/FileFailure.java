@@ -1,6 +1,6 @@
 package io.kvorum.utl.member;
 
-import io.kvorum.ctl.session.FileProblem;
+import io.kvorum.cli.text.FileProblem;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

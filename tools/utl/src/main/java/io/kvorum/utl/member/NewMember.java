@@ -1,8 +1,8 @@
 package io.kvorum.utl.member;
 
-import io.kvorum.ctl.cli.CommandLine;
-import io.kvorum.ctl.cli.Flag;
-import io.kvorum.ctl.cli.Invocation;
+import io.kvorum.cli.CommandLine;
+import io.kvorum.cli.Flag;
+import io.kvorum.cli.Invocation;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
 import java.nio.file.Files;

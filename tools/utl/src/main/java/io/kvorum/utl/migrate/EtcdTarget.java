@@ -1,7 +1,7 @@
 package io.kvorum.utl.migrate;
 
 import io.kvorum.api.etcdserverpb.Member;
-import io.kvorum.ctl.command.Versions;
+import io.kvorum.cli.help.Versions;
 import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;

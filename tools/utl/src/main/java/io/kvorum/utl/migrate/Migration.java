@@ -1,7 +1,7 @@
 package io.kvorum.utl.migrate;
 
 import io.kvorum.api.etcdserverpb.Member;
-import io.kvorum.ctl.command.Versions;
+import io.kvorum.cli.help.Versions;
 import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberFiles.FirstState;
 import io.kvorum.server.offline.MemberFiles.KeptMember;

@@ -1,6 +1,6 @@
 package io.kvorum.utl.salvage;
 
-import io.kvorum.ctl.command.Versions;
+import io.kvorum.cli.help.Versions;
 import io.kvorum.server.offline.MemberFiles.FirstState;
 import io.kvorum.server.offline.MemberFiles.KeptMember;
 import io.kvorum.server.offline.StoppedMember;

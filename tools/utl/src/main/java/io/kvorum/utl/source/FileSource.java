@@ -1,6 +1,6 @@
 package io.kvorum.utl.source;
 
-import io.kvorum.ctl.command.Versions;
+import io.kvorum.cli.help.Versions;
 import io.kvorum.server.offline.SnapshotFile;
 import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.consensus.Membership;

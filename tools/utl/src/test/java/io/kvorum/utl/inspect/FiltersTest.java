@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.ctl.cli.Failure;
-import io.kvorum.ctl.cli.Parser;
+import io.kvorum.cli.Failure;
+import io.kvorum.cli.Parser;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

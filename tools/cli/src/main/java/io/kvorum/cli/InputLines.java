@@ -1,0 +1,58 @@
+package io.kvorum.cli;
+
+import io.kvorum.cli.text.Text;
+import io.kvorum.formats.FileText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** Reads lines of standard input, and no byte beyond them. Skips a byte order mark, and preserves bytes that are not valid UTF-8. */
+public final class InputLines {
+    private final InputStream in;
+    private boolean isFirst = true;
+
+    public InputLines(InputStream in) {
+        this.in = in;
+    }
+
+    /**
+     * Returns the next line without its line feed; null at the end of the input.
+     *
+     * @throws Failure if the input is unreadable or in UTF-16
+     */
+    public @Nullable String next() {
+        return read(false);
+    }
+
+    /** Like {@link #next}, but drops a last line without a line feed, which may have been cut off. */
+    public @Nullable String nextComplete() {
+        return read(true);
+    }
+
+    private @Nullable String read(boolean onlyComplete) {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        try {
+            int next = in.read();
+            while (next >= 0 && next != '\n') {
+                line.write(next);
+                next = in.read();
+            }
+            return next < 0 && (onlyComplete || line.size() == 0) ? null : decode(line.toByteArray());
+        } catch (IOException unreadable) {
+            throw new Failure(Failure.INVALID_INPUT, "cannot read standard input: " + unreadable.getMessage());
+        }
+    }
+
+    private String decode(byte[] line) {
+        if (!isFirst) {
+            return Text.of(line);
+        }
+        isFirst = false;
+        if (!FileText.charsetOf(line).equals(StandardCharsets.UTF_8)) {
+            throw new Failure(Failure.INVALID_INPUT, "standard input is in UTF-16; save it as UTF-8");
+        }
+        return FileText.withoutByteOrderMark(Text.of(line));
+    }
+}

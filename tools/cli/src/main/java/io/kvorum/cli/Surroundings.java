@@ -1,0 +1,33 @@
+package io.kvorum.cli;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** The process facilities other than streams: signals, the terminal and child processes. */
+public interface Surroundings {
+    /** Registers the handler for Ctrl-C and SIGTERM, replacing any earlier one. The handler's result is the exit status. */
+    void onInterrupt(Interruption interruption);
+
+    /** Whether the program runs on a terminal, where a user sees standard error. */
+    boolean hasTerminal();
+
+    /** The terminal width; 0 if the output is not a terminal. */
+    int columns();
+
+    /** Asks for a password without echoing it; null if standard input is not a terminal. */
+    @Nullable
+    String askPassword(String prompt);
+
+    /** Runs a child process that inherits standard output and standard error, waits for it, and returns its exit status. */
+    int run(ProcessBuilder program) throws IOException, InterruptedException;
+
+    /** Exits the program from a thread other than the command's. */
+    void end(Failure failure);
+
+    /** A handler for Ctrl-C and SIGTERM. */
+    @FunctionalInterface
+    interface Interruption {
+        /** Cleans up and returns the exit status. */
+        int run();
+    }
+}

@@ -1,0 +1,92 @@
+package io.kvorum.cli;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads global flags from environment variables (T18–T29). */
+public final class Variables {
+    private static final String PREFIX = "ETCDCTL_";
+    private static final String SHADOWED =
+            "conflicting environment variable is shadowed by corresponding command-line flag"
+                    + " (either unset environment variable or disable flag))";
+
+    private Variables() {}
+
+    /**
+     * Sets the flags that are not on the command line.
+     *
+     * @param others variables that the command reads itself
+     * @throws Failure if the program is invoked as etcdctl, and both a variable and its flag are set
+     */
+    public static void apply(CommandLine line, Invocation invocation, String... others) {
+        Set<String> used = new HashSet<>(Set.of(others));
+        Set<String> shadowed = new HashSet<>();
+        Map<String, Flag> flags = new TreeMap<>();
+        for (Flag flag : line.command().inherited()) {
+            flags.put(flag.name(), flag);
+            String variable = flag.variable();
+            String value = invocation.variable(variable);
+            if (line.isGiven(flag.name())) {
+                shadowed.add(variable);
+            } else if (!value.isEmpty()) {
+                used.add(variable);
+                set(line, flag, value);
+            }
+        }
+        for (Map.Entry<String, String> variable : invocation.environment().entrySet()) {
+            String name = variable.getKey();
+            if (name.startsWith(PREFIX) && !used.contains(name)) {
+                report(invocation, name, variable.getValue(), shadowed.contains(name));
+            }
+        }
+        if (line.isOn("debug")) {
+            for (Flag flag : flags.values()) {
+                invocation.error().line(flag.variable() + "=" + line.shown(flag));
+            }
+        }
+    }
+
+    /** T21: an invalid value is ignored. */
+    private static void set(CommandLine line, Flag flag, String value) {
+        try {
+            line.set(flag, value);
+        } catch (IllegalArgumentException ignored) {
+            // The flag keeps its value.
+        }
+    }
+
+    private static void report(Invocation invocation, String name, String value, boolean isShadowed) {
+        if (isShadowed) {
+            if (invocation.isExact()) {
+                log(invocation, "fatal", SHADOWED, name);
+                throw new Failure(Failure.ERROR, "");
+            }
+            // Users expect the command line to take precedence.
+            return;
+        }
+        // T24: the variable that used to select the v3 API is still accepted.
+        if (name.equals("ETCDCTL_API") && value.equals("3")) {
+            return;
+        }
+        if (invocation.isExact()) {
+            log(invocation, "warn", "unrecognized environment variable", name + "=" + value);
+        } else {
+            invocation
+                    .error()
+                    .line("Warning: " + name + " is not an environment variable of this program and is ignored");
+        }
+    }
+
+    private static void log(Invocation invocation, String level, String message, String variable) {
+        String time = Instant.now().truncatedTo(ChronoUnit.MICROS).toString();
+        invocation
+                .error()
+                .line("{\"level\":\"" + level + "\",\"ts\":\"" + time + "\",\"msg\":\"" + message
+                        + "\",\"environment-variable\":\""
+                        + variable.replace("\\", "\\\\").replace("\"", "\\\"") + "\"}");
+    }
+}

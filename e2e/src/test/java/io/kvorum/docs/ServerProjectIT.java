@@ -3,7 +3,7 @@ package io.kvorum.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kvorum.server.process.PackagedServer;
+import io.kvorum.e2e.Http;
 import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the page "Custom server" from an empty folder to a running member. */
+/** Follows the page "Custom server" from an empty folder to a running member, and through a backup and a restore. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 final class ServerProjectIT {
     private static final Page PAGE = Page.of("docs/custom-server.md");
@@ -59,21 +59,24 @@ final class ServerProjectIT {
     }
 
     @Test
-    void theArchiveHasTheLauncherAndTheNeededJarsInAtMost60Megabytes() throws IOException {
+    void theArchiveHasTheLaunchersAndTheNeededJarsInAtMost60Megabytes() throws IOException {
         assertThat(Files.size(project.resolve("target/" + NAME + ".tar.gz"))).isLessThan(60_000_000);
         assertThat(home.toFile().list()).containsExactlyInAnyOrder("bin", "conf", "lib", "LICENSE", "NOTICE");
-        assertThat(home.resolve("bin").toFile().list()).containsExactly("kvorum");
+        assertThat(home.resolve("bin").toFile().list()).containsExactlyInAnyOrder("kvorum", "kvorumctl", "kvorumutl");
         assertThat(home.resolve("conf").toFile().list()).containsExactlyInAnyOrder("jvm.options", "defaults.yml");
         assertThat(home.resolve("lib").toFile().list())
-                .noneMatch(jar -> jar.matches("(chronicle|mapdb|kvorum-(ctl|utl|console|transport-http))-.*"));
+                .noneMatch(jar -> jar.matches("(chronicle|mapdb|kvorum-console)-.*"));
         assertThat(project.resolve("settings.txt"))
                 .content()
                 .containsPattern("storage: rocksdb +# default of this build");
     }
 
     @Test
-    void itIsPreparedAndThenAcceptsOutsideTokensAndLimitsWrites() throws IOException {
+    void itIsPreparedAcceptsOutsideTokensLimitsWritesAndIsRestored() throws IOException {
         shell().succeed(NAME + "/bin/kvorum prepare");
+        // Otherwise the first commands would leave these running in the background.
+        shell().succeed("kvorumctl prepare");
+        shell().succeed("kvorumutl prepare");
         try (Stream<Path> files = Files.list(home.resolve("lib/prepared"))) {
             assertThat(files).anyMatch(file -> file.toString().endsWith(".cache"));
         }
@@ -81,8 +84,12 @@ final class ServerProjectIT {
         try (ServerProcess server = ServerProcess.packagedIn(home, project)) {
             server.start();
             Shell client = shell().variable("ETCDCTL_ENDPOINTS", server.endpoint());
+            assertThat(Http.get(server.endpoint() + "/health").body()).contains("\"health\":\"true\"");
+            assertThat(Http.get(server.endpoint() + "/metrics").body()).contains("etcd_server_has_leader 1");
             client.succeed(PAGE.blocks("sh").get(2).code());
             client.succeed("! (set +e; " + PAGE.blocks("sh").get(3).code() + ") > writes.txt 2>&1");
+            client.succeed(PAGE.blocks("sh").get(4).code());
+            server.stop();
         }
         assertThat(project.resolve("writes.txt"))
                 .content()
@@ -91,6 +98,27 @@ final class ServerProjectIT {
         assertThat(project.resolve("default.etcd/member/kvorum.identity"))
                 .content()
                 .contains("rocksdb");
+        restoreAndStart();
+    }
+
+    private static void restoreAndStart() throws IOException {
+        shell().succeed("kvorumutl hashkv default.etcd > saved.txt");
+        Files.writeString(
+                home.resolve("conf/defaults.yml"),
+                "storage-rocksdb-write-buffer-bytes: 23068672\n",
+                StandardOpenOption.APPEND);
+
+        shell().succeed(PAGE.blocks("sh").get(5).code());
+
+        shell().succeed("kvorumutl hashkv default.etcd | diff saved.txt -");
+        // RocksDB records the options that it was opened with. Each of its two write buffers gets half of the setting.
+        shell().succeed("grep -r --include='OPTIONS-*' write_buffer_size=11534336 default.etcd");
+        try (ServerProcess server = ServerProcess.packagedIn(home, project)) {
+            server.start();
+            shell().variable("ETCDCTL_ENDPOINTS", server.endpoint())
+                    .succeed("kvorumctl --user=root:secret get --prefix /app/ > restored.txt");
+        }
+        assertThat(project.resolve("restored.txt")).hasContent("/app/1\nx\n/app/2\nx");
     }
 
     @Test
@@ -111,6 +139,6 @@ final class ServerProjectIT {
         return new Shell(project)
                 .variable("KVORUM_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
                 .variable("JAVA_HOME", System.getProperty("java.home"))
-                .variable("PATH", PackagedServer.HOME.resolve("bin") + ":" + System.getenv("PATH"));
+                .variable("PATH", project.resolve(NAME + "/bin") + ":" + System.getenv("PATH"));
     }
 }

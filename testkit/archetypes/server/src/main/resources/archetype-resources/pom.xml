@@ -25,6 +25,11 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-transport-grpc</artifactId>
     </dependency>
+    <!-- /health, /metrics, the JSON gateway and the v2 API -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-transport-http</artifactId>
+    </dependency>
     <!-- The write-ahead log "file". Remove the exclusion to get "chronicle" too -->
     <dependency>
       <groupId>io.kvorum</groupId>
@@ -46,6 +51,16 @@
       <artifactId>kvorum-memory</artifactId>
     </dependency>
     <!-- Add more plug-ins here -->
+
+    <!-- bin/kvorumctl and bin/kvorumutl. To leave one out, also remove it from <includes> below -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-ctl</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-utl</artifactId>
+    </dependency>
   </dependencies>
 
   <!-- The versions of Kvorum's modules, and of the libraries that they were tested with -->
@@ -63,7 +78,7 @@
 
   <build>
     <plugins>
-      <!-- Takes the launcher and its JVM options from Kvorum's own archive -->
+      <!-- Takes the launchers and the JVM options from Kvorum's own distribution -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
@@ -82,7 +97,7 @@
                   <type>tar.gz</type>
                 </artifactItem>
               </artifactItems>
-              <includes>*/bin/kvorum,*/conf/*,*/LICENSE,*/NOTICE</includes>
+              <includes>*/bin/kvorum,*/bin/kvorumctl,*/bin/kvorumutl,*/conf/*,*/LICENSE,*/NOTICE</includes>
               <outputDirectory>${project.build.directory}/launcher</outputDirectory>
             </configuration>
           </execution>

@@ -1,5 +1,6 @@
 package io.kvorum.server.wiring;
 
+import io.kvorum.server.config.BuildDefaults;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.config.ConfigurationSources;
@@ -131,6 +132,7 @@ public final class OfflineFiles implements MemberFiles {
         environment.keySet().removeIf(name -> !name.endsWith(PLUGIN_DIR));
         try {
             Request request = new ConfigurationSources(all.toArray(String[]::new), environment, Optional::empty)
+                    .with(BuildDefaults.installed().forOfflineTools())
                     .read(InstalledPlugins::registry);
             return ((Request.Start) request).configuration();
         } catch (ConfigurationException wrong) {

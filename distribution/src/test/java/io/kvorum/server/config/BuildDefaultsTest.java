@@ -77,6 +77,24 @@ final class BuildDefaultsTest {
     }
 
     @Test
+    void offlineToolsGetTheSettingsOfTheStorageAndTheLogButNotOfTheMember() throws IOException {
+        BuildDefaults defaults = defaults("""
+                wal: file
+                wal-file-segment-bytes: 8388608
+                max-request-bytes: 65536
+                storage-mapdb-value-file-threshold-bytes: 0
+                wal-dir: /var/wal
+                exporters: missing
+                rate-limits: user=* writes=2/h
+                """);
+
+        assertThat(printed(defaults.forOfflineTools(), Map.of()))
+                .contains("wal-file-segment-bytes: 8388608 #", "storage-mapdb-value-file-threshold-bytes: 0 #")
+                .contains("max-request-bytes: 65536 #", "wal-dir: '' #", "exporters: '' #")
+                .doesNotContain("writes=2/h");
+    }
+
+    @Test
     void anInvalidDefaultNamesTheSettingAndTheFile() throws IOException {
         BuildDefaults defaults = defaults("max-txn-ops: many");
 

@@ -2,4 +2,4 @@
 # A configuration file, environment variables and flags override them.
 storage: rocksdb
 wal: file
-client-transports: grpc
+client-transports: grpc,http

@@ -1,5 +1,6 @@
 package io.kvorum.server.config;
 
+import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.config.setting.SettingCatalog;
 import io.kvorum.server.config.source.ConfigFile;
@@ -7,13 +8,14 @@ import io.kvorum.server.config.source.Findings;
 import io.kvorum.server.config.source.Given;
 import io.kvorum.server.config.source.Origin;
 import io.kvorum.server.plugin.InstalledPlugins;
+import io.kvorum.server.plugin.Port;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** The default settings of a custom build, from {@code conf/defaults.yml} in its installation. Every other source overrides them. */
 public final class BuildDefaults {
@@ -24,10 +26,17 @@ public final class BuildDefaults {
             PartSettings.PEER_TRANSPORT.name(),
             PartSettings.CLIENT_TRANSPORTS.name());
 
-    private final Optional<Path> file;
-    private final Predicate<String> included;
+    /** The log's segment size is checked against the request limit. */
+    private static final Set<String> OFFLINE_SETTINGS =
+            Set.of(PartSettings.PLUGIN_DIR.name(), MemberSettings.MAX_REQUEST_BYTES.name());
 
-    private BuildDefaults(Optional<Path> file, Predicate<String> included) {
+    /** A tool starts no client transport, but a configuration is invalid without a selected transport's required settings. */
+    private static final Set<Port> OFFLINE_PLUGINS = Set.of(Port.STORAGE, Port.WAL, Port.CLIENT_TRANSPORT);
+
+    private final Optional<Path> file;
+    private final BiPredicate<String, SettingCatalog> included;
+
+    private BuildDefaults(Optional<Path> file, BiPredicate<String, SettingCatalog> included) {
         this.file = file;
         this.included = included;
     }
@@ -40,7 +49,8 @@ public final class BuildDefaults {
 
     static BuildDefaults of(Optional<Path> home) {
         return new BuildDefaults(
-                home.map(directory -> directory.resolve("conf/defaults.yml")).filter(Files::exists), name -> true);
+                home.map(directory -> directory.resolve("conf/defaults.yml")).filter(Files::exists),
+                (name, catalog) -> true);
     }
 
     /**
@@ -48,7 +58,24 @@ public final class BuildDefaults {
      * not use the real member's directories, addresses, interceptors or exporters.
      */
     BuildDefaults requiredPluginsOnly() {
-        return new BuildDefaults(file, REQUIRED_PLUGINS::contains);
+        return new BuildDefaults(file, (name, catalog) -> REQUIRED_PLUGINS.contains(name));
+    }
+
+    /**
+     * What a tool needs to read and write a data directory as the server does: the selection of the plug-ins, and the settings of the
+     * storage and the write-ahead log. The member's directories, addresses and consensus settings stay out, so that work on a copy
+     * cannot reach the real member or its external log.
+     */
+    public BuildDefaults forOfflineTools() {
+        return new BuildDefaults(file, BuildDefaults::appliesOffline);
+    }
+
+    private static boolean appliesOffline(String name, SettingCatalog catalog) {
+        if (catalog.table().find(name).isPresent()) {
+            return REQUIRED_PLUGINS.contains(name) || OFFLINE_SETTINGS.contains(name);
+        }
+        return catalog.partKeys(name).stream()
+                .anyMatch(key -> OFFLINE_PLUGINS.contains(key.part().port()));
     }
 
     Map<String, Given> read(SettingCatalog catalog, Findings findings) {
@@ -56,7 +83,7 @@ public final class BuildDefaults {
         file.map(Path::toString).ifPresent(path -> {
             Origin origin = new Origin(Origin.Source.BUILD, path);
             ConfigFile.read(path, findings).settings(catalog, findings).forEach((name, value) -> {
-                if (included.test(name)) {
+                if (included.test(name, catalog)) {
                     defaults.put(name, new Given(name, value.text(), origin));
                 }
             });

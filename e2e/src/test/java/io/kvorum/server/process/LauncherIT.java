@@ -92,6 +92,19 @@ final class LauncherIT {
         }
     }
 
+    /** With an AOT cache, each of these options makes Java 25 exit. */
+    @Test
+    void optionsThatDoNotMatchTheStartupCacheDoNotStopTheServer() {
+        for (String option : List.of("-Xmn512m", "-XX:NewSize=48m", "-Xshare:off")) {
+            try (ServerProcess server = ServerProcess.in(directory)) {
+                server.variable("KVORUM_JAVA_OPTS", "-Xmx1g " + option);
+                assertThat(server.run(List.of("--version")).exitStatus())
+                        .as(server::log)
+                        .isZero();
+            }
+        }
+    }
+
     /** If one were missing, the member would fall back to another write-ahead log than Chronicle Queue. */
     @Test
     void theOptionsOpenThePackagesThatTheManifestOpens() throws IOException {

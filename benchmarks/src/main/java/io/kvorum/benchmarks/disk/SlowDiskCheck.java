@@ -1,0 +1,77 @@
+package io.kvorum.benchmarks.disk;
+
+import io.kvorum.benchmarks.check.Check;
+import io.kvorum.benchmarks.check.Section;
+import io.kvorum.benchmarks.check.Subject;
+import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Delays every sync of a member, and checks that it keeps serving and loses nothing. */
+public final class SlowDiskCheck implements Check {
+    /** Longer than the default election timeout. */
+    private static final Duration DELAY = Duration.ofMillis(1_500);
+
+    private static final int CLIENTS = 4;
+    private static final int WRITES = 16;
+
+    @Override
+    public String name() {
+        return "slow-disk";
+    }
+
+    @Override
+    public String title() {
+        return "Slow disk";
+    }
+
+    @Override
+    public Section run(Subject subject, Consumer<String> progress) throws InterruptedException {
+        List<Section.Failure> failures = new ArrayList<>();
+        List<List<Table.Cell>> rows = new ArrayList<>();
+        for (ServerCommand candidate : subject.candidates()) {
+            progress.accept(candidate.name() + ": delaying every sync");
+            try (CheckedMember member = new CheckedMember(candidate, Mounts.INHERITED, List.of(), 0, progress)) {
+                try {
+                    rows.add(slowDown(candidate.name(), member));
+                } catch (Violation violation) {
+                    failures.add(member.failure("slow disk", violation, subject.replayCommand(this, "")));
+                } catch (IOException refused) {
+                    return Section.notRun("this check needs strace and the permission to trace a process (" + refused.getMessage() + ").");
+                }
+            }
+        }
+        String summary = "Every sync of a single member took " + DELAY.toMillis() + " ms during writes and a compaction. The member had to keep serving, without an election or a lost write.";
+        List<String> headings = List.of("configuration", "seconds", "acknowledged writes", "failed writes");
+        return new Section(summary, true, failures, List.of(new Table("With slow syncs", headings, rows)));
+    }
+
+    private static List<Table.Cell> slowDown(String name, CheckedMember member) throws Violation, IOException, InterruptedException {
+        member.verify();
+        member.complete("the first writes", WRITES, member.client::write);
+        long term = member.verify();
+        List<Table.Cell> row;
+        try (SlowSyncs slow = new SlowSyncs(member.pid(), DELAY)) {
+            long start = System.nanoTime();
+            try (RequestLoop writes = new RequestLoop(CLIENTS, member.client::write);
+                    RequestLoop compactions = new RequestLoop(1, member.client::compact)) {
+                // A compaction flushes the storage, which may take more syncs than fit into the request timeout.
+                member.await(WRITES + " writes and a compaction", writes, () -> writes.successes() >= WRITES && compactions.successes() + compactions.failures() > 0);
+                row = Table.row(name, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), writes.successes(), writes.failures());
+            }
+            long laterTerm = member.verify();
+            if (laterTerm != term) {
+                throw new Violation("slow syncs caused an election: the term rose from " + term + " to " + laterTerm);
+            }
+        }
+        member.complete("a compaction at normal speed", 1, member.client::compact);
+        member.kill();
+        member.recover();
+        return row;
+    }
+}

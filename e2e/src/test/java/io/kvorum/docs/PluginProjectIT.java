@@ -87,7 +87,7 @@ final class PluginProjectIT {
         "wal, WAL-1",
         "consensus, CON-5",
         "peer-transport, PEER-4",
-        "client-transport, CLI-8",
+        "client-transport, CLI-1",
         "interceptor, INT-1",
         "authenticator, AUT-5",
         "exporter, EXP-5"

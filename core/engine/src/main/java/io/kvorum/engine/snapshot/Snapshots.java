@@ -91,7 +91,7 @@ public final class Snapshots implements Component {
     /** Exchanges images with members whose storage has the same format. At most once, before the transport starts. */
     public void useImages(StorageImages images, ImageLoader loader, PeerTransport peers) {
         imageLoader = loader;
-        formats = new ImageFormats(images, peers.channel(ImageFormats.CHANNEL));
+        formats = new ImageFormats(images, peers.channel(ImageFormats.CHANNEL), runtime, lane);
         formats.channel().receive(formats);
     }
 

@@ -103,6 +103,7 @@ final class LargeRangeIT {
         List<String> entries = new ArrayList<>();
         for (Class<?> type : List.of(
                 Main.class,
+                Output.class,
                 EtcdClient.class,
                 Huffman.class,
                 RangeRequest.class,

@@ -41,6 +41,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.params.SetParams;
 
 /** The guide's Redis transport, loaded from a jar by a server that requires authentication, with real Redis clients. */
@@ -151,6 +152,14 @@ final class RedisExampleIT {
             assertThat(messages).containsExactly("session=open", "session=");
             assertThat(subscriber.set("session", "unseen")).isEqualTo("OK");
             assertThat(subscriber.get("session")).isEqualTo("unseen");
+        }
+    }
+
+    @Test
+    void theUserCannotChangeDuringASubscription() {
+        try (Jedis client = logIn("root")) {
+            client.sendCommand(Protocol.Command.SUBSCRIBE, "quiet");
+            assertThatThrownBy(() -> client.auth("guest", "any")).hasMessageContaining("unsubscribe before AUTH");
         }
     }
 

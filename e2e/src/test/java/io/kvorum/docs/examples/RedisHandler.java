@@ -64,6 +64,8 @@ final class RedisHandler implements ConnectionHandler {
         } else if (command.equals("DEL") && words.size() == 2) {
             var delete = DeleteRangeRequest.newBuilder().setKey(words.get(1)).build();
             connection.call(connection.service(Kv.class)::deleteRange, delete, done -> send(":" + done.deleted()));
+        } else if (command.equals("AUTH") && watches != null) {
+            send("-ERR unsubscribe before AUTH"); // The stream would keep the previous user's permissions.
         } else if (command.equals("AUTH") && words.size() == 3) {
             logIn(words.get(1).toStringUtf8(), words.get(2).toStringUtf8());
         } else {

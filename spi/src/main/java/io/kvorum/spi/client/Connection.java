@@ -9,13 +9,17 @@ import java.util.function.Consumer;
 
 /**
  * A client connection of the {@link ListenerService}. Use it only from its {@link ConnectionHandler} and from the callbacks given to
- * it, which all run on the connection's thread. No method blocks.
+ * it, which all run on the connection's thread. A call, stream, write or close from another thread throws
+ * {@link IllegalStateException}. No method blocks.
  */
 public interface Connection {
     /** Returns a service such as {@code Kv}. Throws a {@code KvorumException} with {@code UNIMPLEMENTED} if the member lacks it. */
     <S> S service(Class<S> type);
 
-    /** Sets the authentication token of the calls and streams that start from now on. The services verify it. */
+    /**
+     * Sets the authentication token of the calls and streams that start from now on. The services verify it. An open stream keeps its
+     * token, also for further requests.
+     */
     void useToken(String token);
 
     /**

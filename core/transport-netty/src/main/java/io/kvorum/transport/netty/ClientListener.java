@@ -133,7 +133,9 @@ public final class ClientListener implements AutoCloseable {
                 .awaitUninterruptibly();
         if (!binding.isSuccess()) {
             throw new ComponentException(
-                    "cannot listen on " + address.url() + ": " + binding.cause().getMessage(), binding.cause());
+                    "cannot listen on " + address.url() + ": " + binding.cause().getMessage()
+                            + "; stop the process that uses the address, or choose another one",
+                    binding.cause());
         }
         if (!checksStalled) {
             checksStalled = true;

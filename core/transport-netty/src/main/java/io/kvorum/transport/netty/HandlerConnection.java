@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,7 +36,11 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     /** A busy connection still reads this much, in order to notice that its client has disconnected. */
     private static final int READ_AHEAD_BYTES = 16 * 1024;
 
+    /** A long pipeline that needs no service call would otherwise keep the other connections from their event loop. */
+    private static final int REQUESTS_PER_TURN = 64;
+
     private final Channel channel;
+    private final ClassLoader pluginLoader;
     private final MemoryBudget budget;
     private final Services services;
     private final Consumer<Throwable> onHandlerFailure;
@@ -49,10 +54,16 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     private Optional<KvorumException> closeReason = Optional.empty();
     private boolean closing;
     private boolean responding;
+    private boolean yielding;
 
     HandlerConnection(
-            Channel channel, ClientTransportContext context, Services services, Consumer<Throwable> onHandlerFailure) {
+            Channel channel,
+            ClientTransportContext context,
+            Services services,
+            ClassLoader pluginLoader,
+            Consumer<Throwable> onHandlerFailure) {
         this.channel = channel;
+        this.pluginLoader = pluginLoader;
         this.budget = context.runtime().clientMemory();
         this.services = services;
         this.onHandlerFailure = onHandlerFailure;
@@ -81,6 +92,7 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
 
     @Override
     public <Q, R> void call(UnaryMethod<Q, R> method, Q request, Consumer<R> onResponse) {
+        requireEventLoop();
         ClientCall call = new HandlerCall(budget, channel, certificates, token);
         calls.add(call);
         Reply<R> reply = Reply.of(
@@ -109,6 +121,7 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     @Override
     public <Q, R> Requests<Q> openStream(
             BiFunction<RequestContext, Sink<R>, ClientStream<Q>> method, Consumer<R> onResponse) {
+        requireEventLoop();
         HandlerStream<Q, R> stream =
                 new HandlerStream<>(this, new HandlerCall(budget, channel, certificates, token), onResponse);
         stream.open(method);
@@ -118,11 +131,13 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
 
     @Override
     public void write(byte[] bytes) {
+        requireEventLoop();
         output.write(bytes, responding);
     }
 
     @Override
     public void close() {
+        requireEventLoop();
         closing = true;
     }
 
@@ -142,11 +157,16 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     }
 
     private void guard(Runnable pluginCode) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(pluginLoader);
         try {
             pluginCode.run();
         } catch (Throwable failure) {
             onHandlerFailure.accept(failure);
             output.abort();
+        } finally {
+            thread.setContextClassLoader(before);
         }
     }
 
@@ -159,8 +179,11 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         } catch (KvorumException error) {
             handler.onError(error);
         }
-        while (acceptsRequest() && input.mayHaveRequest()) {
+        for (int requests = 1; acceptsRequest() && input.mayHaveRequest(); requests++) {
             input.passTo(handler).ifPresent(this::closeWith);
+            if (requests == REQUESTS_PER_TURN) {
+                yieldTurn();
+            }
         }
         if (calls.isEmpty() && input.size() == 0) {
             input.clear(); // Until now, the buffer's reservation covered the request in progress.
@@ -175,8 +198,21 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         }
     }
 
+    /** Unlike a task that is queued directly, a scheduled one runs only after the event loop has polled its sockets. */
+    private void yieldTurn() {
+        yielding = true;
+        channel.eventLoop().schedule(() -> execute(() -> yielding = false), 0, TimeUnit.NANOSECONDS);
+    }
+
+    private void requireEventLoop() {
+        if (!channel.eventLoop().inEventLoop()) {
+            throw new IllegalStateException("a Connection may be used only from its handler and its callbacks");
+        }
+    }
+
     private boolean acceptsRequest() {
         return !closing
+                && !yielding
                 && calls.isEmpty()
                 && channel.isWritable()
                 && streams.stream().noneMatch(HandlerStream::awaitsDemand);

@@ -30,6 +30,9 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     private final ClientTransportContext context;
     private final ListenUrls urls;
     private final Function<Connection, ConnectionHandler> handlers;
+    /** The server sets it as the context class loader while a factory creates its transport. */
+    private final ClassLoader pluginLoader = Thread.currentThread().getContextClassLoader();
+
     private final Metrics.Counter failures;
     private final ProtocolGate gate = new ProtocolGate(this);
     private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -61,12 +64,12 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     public void bind() {
         // The event loops serve all transports, so their threads must not inherit the plug-in's class loader.
         Thread thread = Thread.currentThread();
-        ClassLoader pluginLoader = thread.getContextClassLoader();
+        ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(HandlerTransport.class.getClassLoader());
         try {
             urls.urls().forEach(this::openSocket);
         } finally {
-            thread.setContextClassLoader(pluginLoader);
+            thread.setContextClassLoader(before);
         }
     }
 
@@ -121,7 +124,7 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
             channel.close();
             return;
         }
-        HandlerConnection connection = new HandlerConnection(channel, context, services, this::report);
+        HandlerConnection connection = new HandlerConnection(channel, context, services, pluginLoader, this::report);
         channel.pipeline().addLast(connection);
         connection.start(handlers);
         begin.run();

@@ -24,6 +24,7 @@ import io.kvorum.tck.client.FixedClientContext;
 import io.kvorum.tck.client.ScriptedServices;
 import io.kvorum.tck.client.ScriptedWatch;
 import io.kvorum.tck.sim.RecordedMetrics;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -32,6 +33,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +55,8 @@ final class ListenerServiceTest {
     private final AtomicInteger closedHandlers = new AtomicInteger();
     private final AtomicInteger largeResponses = new AtomicInteger();
     private final List<Socket> sockets = new ArrayList<>();
+    private final AtomicInteger silentCommands = new AtomicInteger();
+    private final CompletableFuture<Object> observed = new CompletableFuture<>();
     private ThreadedRuntime runtime;
     private FixedClientContext context;
     private ClientTransport transport;
@@ -89,6 +94,10 @@ final class ListenerServiceTest {
                     connection.openStream(
                             connection.service(Watch.class)::open,
                             (WatchAnswer event) -> connection.write(new byte[LARGE]));
+                case 'S' -> silentCommands.incrementAndGet();
+                case 'Q' -> ThreadExecutorMap.currentExecutor().execute(() -> observed.complete(silentCommands.get()));
+                case 'X' -> get(() -> observed.complete(Thread.currentThread().getContextClassLoader()));
+                case 'O' -> observed.complete(connection);
                 default -> send(command);
             }
         }
@@ -138,6 +147,42 @@ final class ListenerServiceTest {
             context.close();
             runtime.close();
         }
+    }
+
+    @Test
+    void lis1_otherThreadsCannotUseAConnection() throws IOException {
+        connect("O");
+        Connection leaked =
+                (Connection) observed.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+        assertThatThrownBy(() -> leaked.write(new byte[1])).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void aHandlerRunsWithItsPluginsContextClassLoader() throws IOException {
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        ClassLoader pluginLoader = new ClassLoader(before) {};
+        transport.close();
+        Thread.currentThread().setContextClassLoader(pluginLoader);
+        try {
+            transport = listen("test://127.0.0.1:0");
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+        transport.bind();
+        transport.serve(services.builder().build());
+
+        connect("X");
+        assertThat(observed.orTimeout(SECONDS, TimeUnit.SECONDS).join()).isSameAs(pluginLoader);
+    }
+
+    @Test
+    void aLongPipelineSharesItsThread() throws IOException {
+        Socket client = connect("Q" + "S".repeat(10_000) + "z");
+        assertThat(client.getInputStream().read()).isEqualTo('z');
+        assertThat(silentCommands).hasValue(10_000);
+        assertThat((Integer) observed.join())
+                .as("commands before another task had a turn")
+                .isLessThan(200);
     }
 
     @Test

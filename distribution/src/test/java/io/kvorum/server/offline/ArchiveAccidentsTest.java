@@ -118,6 +118,30 @@ final class ArchiveAccidentsTest {
         assertThat(archive("restore", "--snapshot-file=a --timeline=1").out()).contains("restored revision 2 ");
     }
 
+    @Test
+    void aRestoredClusterWaitsForTheArchiveThatItCameFrom() throws IOException {
+        try (Kvorum server = archiving("lost").start()) {
+            awaitArchived(1);
+            ctl(server, "put key value");
+            ctl(server, "del key");
+            awaitArchived(server.client().put("other", "1"));
+        }
+        assertThat(archive("restore", "--data-dir=restored --wal=file --temp-dir=. --before-delete-of=key")
+                        .error())
+                .contains("last deleted in revision 3 ", "the archive ends at revision 4 ");
+        Files.move(home.resolve("archive"), home.resolve("unmounted"));
+
+        try (Kvorum server = archiving("restored").start()) {
+            Await.until(() -> metrics(server).contains("\nkvorum_archive_refused 1"), 60, "the refusal");
+        }
+        assertThat(home.resolve("archive")).doesNotExist();
+
+        Files.move(home.resolve("unmounted"), home.resolve("archive"));
+        try (Kvorum server = archiving("restored").start()) {
+            awaitArchived(server.client().put("key", "later"));
+        }
+    }
+
     private static String metrics(Kvorum server) {
         try (InputStream in =
                 URI.create(server.clientEndpoint() + "/metrics").toURL().openStream()) {

@@ -37,6 +37,7 @@ final class Admission {
     private final List<String> accepted;
     private final Set<String> used = new HashSet<>();
     private final Path dataDirectory;
+    private final String location;
 
     /** Whether this cluster has been seen to lack what the archive has. It cannot make up for that by overtaking the archive. */
     private boolean wasBehind;
@@ -56,6 +57,7 @@ final class Admission {
         this.previousClusterId = previous.isEmpty() ? clusterId : Long.parseUnsignedLong(previous, 16);
         this.accepted = List.of(config.get(ArchiveSettings.ACCEPT).strip().split("\\s*,\\s*"));
         this.dataDirectory = dataDirectory;
+        this.location = config.get(ArchiveSettings.LOCATION);
     }
 
     /** The checks that apply to every session, even one that continues a timeline. */
@@ -104,13 +106,26 @@ final class Admission {
         if (claim.acknowledged().isPresent()) {
             checkUnknownArchive(
                     catalogue, claim.acknowledged().get(), claim.parent().isPresent());
-        } else if (last.isPresent() && !isSuccessor(catalogue, last.get().timeline(), start)) {
+        } else if (last.isEmpty()) {
+            checkEmptyArchive();
+        } else if (!isSuccessor(catalogue, last.get().timeline(), start)) {
             requireConsent(
                     "",
                     last.get().timeline().id(),
                     "the archive has the data of another cluster, up to "
                             + Positions.describe(last.get().newest()) + ", and this cluster was not restored from it"
                             + REPLACEMENT_ADVICE);
+        }
+    }
+
+    /** A cluster that was restored from this location knows that it was not empty. */
+    private void checkEmptyArchive() throws IOException {
+        Optional<RestoreReceipt> receipt = RestoreReceipt.read(dataDirectory).filter(each -> each.isFrom(location));
+        if (receipt.isPresent()) {
+            requireConsent(
+                    "new-",
+                    receipt.get().timelineId(),
+                    "this cluster was restored from this archive, but it is empty now; check that --archive is mounted. To continue in this location anyway");
         }
     }
 
@@ -160,6 +175,7 @@ final class Admission {
         return isNamed
                 || isRestored
                 || RestoreReceipt.read(dataDirectory)
+                        .map(RestoreReceipt::timelineId)
                         .flatMap(catalogue::timeline)
                         .isPresent();
     }

@@ -1,37 +1,49 @@
 package io.kvorum.archive.format;
 
+import io.kvorum.archive.store.ObjectStores;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * A file in a restored data directory that names the timeline from which it was restored. It entitles the new cluster to take over that
- * archive. The file has one line: the format (1) and the timeline's ID.
+ * archive. The file has one line: the format (2), the timeline's ID, and a hash of the archive's location, which format 1 lacks.
+ *
+ * @param locationHash empty in format 1
  */
-public final class RestoreReceipt {
+public record RestoreReceipt(String timelineId, String locationHash) {
     /** The file's name in the data directory. */
     public static final String FILE = "archive-origin";
 
-    private static final Pattern LINE = Pattern.compile("1 (\\S+)\n");
-
-    private RestoreReceipt() {}
+    private static final Pattern LINE = Pattern.compile("[12] (\\S+) ?(\\S*)\n");
 
     /** The content of the file. */
-    public static byte[] encode(Timeline source) {
-        return ("1 " + source.id() + "\n").getBytes(StandardCharsets.US_ASCII);
+    public static byte[] encode(Timeline source, String location) {
+        return ("2 " + source.id() + " " + hash(location) + "\n").getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The timeline's ID; empty if the file is missing or unusable. */
-    public static Optional<String> read(Path dataDirectory) throws IOException {
+    /** Empty if the file is missing or unusable. */
+    public static Optional<RestoreReceipt> read(Path dataDirectory) throws IOException {
         Path file = dataDirectory.resolve(FILE);
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
         Matcher line = LINE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        return line.matches() ? Optional.of(line.group(1)) : Optional.empty();
+        return line.matches() ? Optional.of(new RestoreReceipt(line.group(1), line.group(2))) : Optional.empty();
+    }
+
+    /** Whether the data is known to come from the archive at this URL or path. */
+    public boolean isFrom(String location) {
+        return locationHash.equals(hash(location));
+    }
+
+    private static String hash(String location) {
+        return UUID.nameUUIDFromBytes(ObjectStores.canonical(location).getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 }

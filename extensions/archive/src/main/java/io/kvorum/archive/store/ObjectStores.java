@@ -5,6 +5,7 @@ import io.kvorum.spi.ServiceLookup;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Finds the store for a URL. */
@@ -37,6 +38,18 @@ public final class ObjectStores {
         } catch (IllegalArgumentException invalid) {
             throw new ComponentException("invalid archive URL: " + invalid.getMessage(), invalid);
         }
+    }
+
+    /** The same text for different spellings of a valid location. The options in a URL's query are left out. */
+    public static String canonical(String location) {
+        if (!isUrl(location)) {
+            return Path.of(location).toAbsolutePath().normalize().toString();
+        }
+        URI url = parse(location);
+        String scheme = url.getScheme().toLowerCase(Locale.ROOT);
+        return scheme.equals("file")
+                ? canonical(url.getPath())
+                : scheme + "://" + url.getAuthority() + url.getPath().replaceFirst("/+$", "");
     }
 
     /** Whether a location is a URL, as opposed to a path. */

@@ -79,7 +79,7 @@ final class ArchiveRestore {
         Path receipt = invocation.file(destination.directory()).resolve(RestoreReceipt.FILE);
         try (FileChannel file = PrivateFiles.create(receipt)) {
             PrivateFiles.writeFully(
-                    file, ByteBuffer.wrap(RestoreReceipt.encode(point.timeline().timeline())));
+                    file, ByteBuffer.wrap(RestoreReceipt.encode(point.timeline().timeline(), archive.location())));
             file.force(true);
         }
         report.add("created " + destination.directory() + " for member " + member.memberId() + " of cluster "

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What every archive command starts with. */
-record OpenArchive(Archive archive, Catalogue catalogue, CommandLine line, Invocation invocation) {
+record OpenArchive(Archive archive, String location, Catalogue catalogue, CommandLine line, Invocation invocation) {
     static final String KEY_FILE = "archive-key-file";
     static final String TIMELINE = "timeline";
     static final String ACCEPT_INCOMPLETE = "accept-incomplete";
@@ -54,7 +54,7 @@ record OpenArchive(Archive archive, Catalogue catalogue, CommandLine line, Invoc
                     throw new ComponentException(
                             "there is no archive at " + typed + "; use the value of the server's --archive");
                 }
-                task.run(new OpenArchive(archive, catalogue, line, invocation));
+                task.run(new OpenArchive(archive, location, catalogue, line, invocation));
             } catch (IOException failure) {
                 throw new ComponentException(ArchiveException.describe(failure), failure);
             }

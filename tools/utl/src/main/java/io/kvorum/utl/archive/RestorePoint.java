@@ -71,6 +71,10 @@ record RestorePoint(Inventory timeline, Target target) {
                 .error()
                 .line((isPrefix ? "a key with the prefix" : "the key") + " was last deleted in "
                         + Positions.describe(deletion));
+        ExportPosition end = archive.selected().lastRecoverable().orElseThrow().newest();
+        archive.invocation()
+                .error()
+                .line("the archive ends at " + Positions.describe(end) + "; a later deletion would not be in it");
         return new RestorePoint(found.get(0), Target.index(deletion.index() - 1));
     }
 }

@@ -221,10 +221,30 @@ final class UndeleteTest {
                 .contains("the archive ends at revision 4 and the history is compacted up to 5")
                 .endsWith("exit 1");
         assertThat(undelete("/p --archive=archive --at=" + Instant.now()))
-                .contains("Warning: the archive ends at this revision, but the cluster is at 5", "Source: revision 4 ");
+                .contains("the archive ends at revision 4, but the cluster is at 5", "add --accept-incomplete")
+                .endsWith("exit 1");
+        assertThat(keys()).isEmpty();
+        assertThat(undelete("/p --archive=archive --accept-incomplete --at=" + Instant.now()))
+                .contains("Warning: the archive ends at revision 4, but the cluster is at 5", "Source: revision 4 ");
         assertThat(keys()).isEqualTo("/p/a 2");
         assertThat(undelete("/p --archive=archive --timeline=1 --dry-run"))
                 .contains("Source: revision 2 in the archive", "+ \"/p/old\"");
+    }
+
+    @Test
+    void anArchiveThatIsAheadOfTheClusterIsRefused() {
+        startWithArchive();
+        ctl("put /p/a other", "put /p/foreign 1", "del /p/a", "put /q 1", "put /q 2");
+        awaitArchive(6);
+        start(); // The same cluster ID, as after a lost disk
+        ctl("put /p/a mine", "put /q 1", "del /p/a", "compact 4");
+
+        for (String selection : List.of("", " --revision=3", " --at=now")) {
+            assertThat(undelete("/p --archive=archive" + selection))
+                    .contains("the archive has another history: it reaches revision 6, but the cluster is at 4")
+                    .endsWith("exit 1");
+        }
+        assertThat(keys()).isEmpty();
     }
 
     @Test

@@ -32,6 +32,8 @@ final class PastState {
     /** The cluster's history may belong to another timeline than the one that the user has named. */
     private final boolean archiveOnly;
 
+    private final boolean acceptsIncomplete;
+
     PastState(ClusterKeys cluster, CommandLine line, Invocation invocation, Path directory) {
         ResponseHeader header = cluster.header();
         this.cluster = cluster;
@@ -39,6 +41,7 @@ final class PastState {
         this.file = KeyFile.past(directory);
         this.currentRevision = header.getRevision();
         this.archiveOnly = line.isGiven(Undelete.TIMELINE);
+        this.acceptsIncomplete = line.isOn(Undelete.ACCEPT_INCOMPLETE);
         this.archive = line.isGiven(Undelete.ARCHIVE)
                 ? new ArchiveReader(line, invocation, cluster.prefix().prefix(), header.getClusterId(), directory)
                 : null;
@@ -47,7 +50,7 @@ final class PastState {
     /** Like the other two selections, returns the revision. */
     long atRevision(long revision) throws IOException {
         if (archiveOnly) {
-            return announce(archive("--timeline is set").extract("--revision=" + revision));
+            return announce(extract("--timeline is set", "--revision=" + revision));
         }
         if (revision > currentRevision) {
             throw new Failure(
@@ -66,8 +69,7 @@ final class PastState {
                 throw failure;
             }
             Files.delete(file.path());
-            return announce(
-                    archive("revision " + revision + " has been compacted").extract("--revision=" + revision));
+            return announce(extract("revision " + revision + " has been compacted", "--revision=" + revision));
         }
         print("Source: revision " + revision + " in the cluster's history");
         return revision;
@@ -75,18 +77,24 @@ final class PastState {
 
     long atTime(TypedTime time) throws IOException {
         print("Time: " + time);
-        ArchiveExtract extract = archive("the cluster's history has no timestamps")
-                .extract("--at-milliseconds=" + time.instant().toEpochMilli());
+        ArchiveExtract extract = extract(
+                "the cluster's history has no timestamps",
+                "--at-milliseconds=" + time.instant().toEpochMilli());
         if (extract.revision() == extract.endRevision() && extract.endRevision() < currentRevision) {
-            print("Warning: the archive ends at this revision, but the cluster is at " + currentRevision
-                    + "; changes up to the requested time may be missing");
+            String shortfall = "the archive ends at revision " + extract.endRevision() + ", but the cluster is at "
+                    + currentRevision + "; changes up to the requested time may be missing";
+            if (!acceptsIncomplete && !archiveOnly) {
+                throw new Failure(
+                        Failure.ERROR, shortfall + ". Use --revision, or add --" + Undelete.ACCEPT_INCOMPLETE);
+            }
+            print("Warning: " + shortfall);
         }
         return announce(extract);
     }
 
     long beforeLatestDeletion() throws IOException {
         if (archiveOnly) {
-            ArchiveExtract extract = archive("--timeline is set").extract();
+            ArchiveExtract extract = extract("--timeline is set");
             announce(extract.deletions());
             return announce(extract);
         }
@@ -101,9 +109,8 @@ final class PastState {
             return atRevision(announce(recent));
         }
         // Even if the history has a deletion, the accident may be an earlier and larger one.
-        ArchiveExtract extract = archive(
-                        "no key with this prefix was deleted since the compaction at revision " + compacted)
-                .extract();
+        ArchiveExtract extract =
+                extract("no key with this prefix was deleted since the compaction at revision " + compacted);
         if (recent.isEmpty() && extract.endRevision() < compacted) {
             throw new Failure(
                     Failure.ERROR,
@@ -114,11 +121,22 @@ final class PastState {
         return recent.isEmpty() ? announce(extract) : atRevision(revision);
     }
 
-    private ArchiveReader archive(String reason) {
+    /** @param reason why the cluster's history does not suffice */
+    private ArchiveExtract extract(String reason, String... selection) throws IOException {
         if (archive == null) {
             throw new Failure(Failure.ERROR, reason + "; add --archive=URL to read the archive");
         }
-        return archive;
+        ArchiveExtract extract = archive.extract(selection);
+        // Read again, because the archive grows with the cluster.
+        long revision = cluster.header().getRevision();
+        if (!archiveOnly && extract.endRevision() > revision) {
+            throw new Failure(
+                    Failure.ERROR,
+                    "the archive has another history: it reaches revision " + extract.endRevision()
+                            + ", but the cluster is at " + revision
+                            + "; check --archive and --endpoints, or select a timeline with --timeline");
+        }
+        return extract;
     }
 
     /** Returns the revision before the latest deletion. */

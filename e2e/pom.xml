@@ -227,12 +227,11 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only for the build order: a generated project and KubernetesBenchmarkIT run it -->
+    <!-- For its small and slow disks. Generated projects and two tests also run it, with its own libraries -->
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-benchmarks</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -241,12 +240,12 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- A client program as users write it. It runs on the same Netty and gRPC as the server -->
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- A client program as users write it. It runs on the same Netty and gRPC as the server -->
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>

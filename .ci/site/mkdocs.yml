@@ -62,6 +62,7 @@ nav:
       - architecture.md
       - Plug-ins:
           - plugins/README.md
+          - plugins/report.md
           - plugins/consensus.md
           - plugins/wal.md
           - plugins/storage.md

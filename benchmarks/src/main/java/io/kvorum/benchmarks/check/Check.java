@@ -12,9 +12,23 @@ public interface Check {
     String title();
 
     /**
+     * Validates the options and reads the input that they name. Called once before any check runs.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    default void configure() {}
+
+    /** For {@link #configure}. */
+    static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    /**
      * Runs the check. A fault of the plug-in belongs in the section; an exception means that the check could not be completed.
      *
-     * @param progress receives one short line at least every 30 seconds
+     * @param progress receives a short line for each step
      */
     Section run(Subject subject, Consumer<String> progress) throws IOException, InterruptedException;
 }

@@ -1,13 +1,14 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.check.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** A Markdown table that compares each server with the first one, the baseline, figure by figure. */
-final class BaselineReport {
+/** A table that compares each server with the first one, the baseline, figure by figure. */
+public final class BaselineReport {
     /** Smaller ratios would be printed as 1.0. */
     private static final double RATIO_MIN = 1.05;
 
@@ -15,31 +16,37 @@ final class BaselineReport {
     private final String baseline;
     private final List<String> others;
 
-    BaselineReport(Comparison comparison) {
+    public BaselineReport(Comparison comparison) {
         this.comparison = comparison;
         this.baseline = comparison.servers().get(0);
         this.others = comparison.servers().stream().skip(1).toList();
     }
 
     String table() {
+        return measurements().markdown();
+    }
+
+    public Table measurements() {
         List<String> headings = new ArrayList<>(List.of("workload", "figure"));
         headings.addAll(comparison.servers());
         others.forEach(other -> headings.add(other + " vs. " + baseline));
-        StringBuilder table = new StringBuilder(line(headings) + line(Collections.nCopies(headings.size(), "---")));
+        List<List<Table.Cell>> rows = new ArrayList<>();
         for (String workload : comparison.workloads()) {
             for (Figure figure : Figure.values()) {
-                List<String> values = comparison.servers().stream()
-                        .map(server -> comparison.shownWithRange(workload, server, figure))
+                List<Table.Cell> values = comparison.servers().stream()
+                        .map(server -> new Table.Cell(
+                                comparison.shownWithRange(workload, server, figure),
+                                comparison.rounds(workload, server, figure)))
                         .toList();
-                if (!values.stream().allMatch(String::isEmpty)) {
-                    List<String> cells = new ArrayList<>(List.of(workload, figure.title()));
+                if (values.stream().anyMatch(value -> !value.rounds().isEmpty())) {
+                    List<Table.Cell> cells = new ArrayList<>(Table.row(workload, figure.title()));
                     cells.addAll(values);
-                    others.forEach(other -> cells.add(difference(workload, other, figure)));
-                    table.append(line(cells));
+                    others.forEach(other -> cells.add(Table.Cell.of(difference(workload, other, figure))));
+                    rows.add(cells);
                 }
             }
         }
-        return table.toString();
+        return new Table("Measurements", headings, rows);
     }
 
     private String difference(String workload, String other, Figure figure) {
@@ -52,11 +59,16 @@ final class BaselineReport {
         if (factor < RATIO_MIN) {
             return "same";
         }
+        if (rangesOverlap(workload, other, figure)) {
+            return "within the spread";
+        }
         boolean higher = ratio < 1;
         return String.format(Locale.ROOT, "%.1f × %s", factor, higher == figure.higherIsBetter() ? "better" : "worse");
     }
 
-    private static String line(List<String> cells) {
-        return "| " + String.join(" | ", cells) + " |\n";
+    private boolean rangesOverlap(String workload, String other, Figure figure) {
+        List<Double> first = comparison.rounds(workload, baseline, figure);
+        List<Double> second = comparison.rounds(workload, other, figure);
+        return Collections.min(first) <= Collections.max(second) && Collections.min(second) <= Collections.max(first);
     }
 }

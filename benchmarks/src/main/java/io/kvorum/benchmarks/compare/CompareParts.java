@@ -1,11 +1,13 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.load.LibraryLogs;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares configurations of one Kvorum installation, for {@code benchmarks/parts} and for generated plug-in projects.
+ * Compares configurations of one Kvorum installation, for {@code benchmarks/parts}. Plug-in projects that were generated before the
+ * plug-in report existed also run this class.
  *
  * <p>The arguments are the launcher, the plug-in directory, and one {@code NAME=SETTINGS} for each configuration; the first is the
  * baseline. Arguments that start with a dash are options of {@code benchmarks/compare}.
@@ -16,6 +18,7 @@ public final class CompareParts {
     private CompareParts() {}
 
     public static void main(String[] arguments) {
+        LibraryLogs.disable();
         List<String> all = List.of(arguments);
         if (all.stream().skip(2).noneMatch(CompareParts::isConfiguration)) {
             System.err.println("no configuration to measure; add NAME=SETTINGS, such as default= file=--wal=file");

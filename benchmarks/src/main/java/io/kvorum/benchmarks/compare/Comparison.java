@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Results of several servers in several rounds, as medians and ratios. */
-final class Comparison {
+public final class Comparison {
     private static final List<Figure> COLUMNS =
             List.of(Figure.RATE, Figure.P50, Figure.P99, Figure.P999, Figure.CPU, Figure.RESIDENT, Figure.FAILURES);
     private static final List<Figure> COMPARED = List.of(Figure.RATE, Figure.P99, Figure.CPU);
@@ -21,7 +21,7 @@ final class Comparison {
     private final Map<String, Map<String, List<Map<Figure, Double>>>> results = new LinkedHashMap<>();
 
     /** @param servers the first one is compared with each of the others */
-    Comparison(List<String> servers) {
+    public Comparison(List<String> servers) {
         this.servers = List.copyOf(servers);
     }
 
@@ -39,7 +39,7 @@ final class Comparison {
         add(workload, server, Figure.of(measurement));
     }
 
-    void add(String workload, String server, Map<Figure, Double> figures) {
+    public void add(String workload, String server, Map<Figure, Double> figures) {
         results.computeIfAbsent(workload, name -> new LinkedHashMap<>())
                 .computeIfAbsent(server, name -> new ArrayList<>())
                 .add(figures);

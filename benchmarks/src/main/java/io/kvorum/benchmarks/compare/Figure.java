@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What is told of a server. */
-enum Figure {
+public enum Figure {
     FIRST_PUT("first put answered after s", 2),
     FIRST_PUT_CPU("CPU until then s", 2),
     IDLE("resident when idle MiB", 0),
@@ -31,6 +31,7 @@ enum Figure {
     ANONYMOUS("of it anonymous MiB", 0),
     FILE_BACKED("of it pages of files MiB", 0),
     DISK("on disk MiB", 0),
+    WRITTEN("bytes written per byte", 2),
     FAILURES("failures", 0),
     STOLEN("stolen %", 0),
     OTHERS("others %", 0);
@@ -78,13 +79,13 @@ enum Figure {
     }
 
     /** Some of what a run under load tells; more can be put beside it. */
-    static Map<Figure, Double> of(Measurement measured, Figure... chosen) {
+    public static Map<Figure, Double> of(Measurement measured, Figure... chosen) {
         Map<Figure, Double> figures = of(measured);
         figures.keySet().retainAll(List.of(chosen));
         return figures;
     }
 
-    static double mebibytes(long bytes) {
+    public static double mebibytes(long bytes) {
         return bytes / 1048576.0;
     }
 }

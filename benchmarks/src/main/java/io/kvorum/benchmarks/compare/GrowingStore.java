@@ -6,7 +6,6 @@ import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
-import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.usage.ResidentMemory;
@@ -117,15 +116,12 @@ final class GrowingStore implements Trial {
         figures.put(Figure.RESIDENT, mebibytes(memory.bytes()));
         figures.put(Figure.ANONYMOUS, mebibytes(memory.anonymousBytes()));
         figures.put(Figure.DISK, mebibytes(server.diskBytes()));
-        MeasuredMember member = server.members().get(0);
         for (int i = 0; i < RESTARTS; i++) {
             write(server);
-            figures.merge(Figure.RECOVERY, secondsOfRecovery(server, member), Math::max);
+            figures.merge(Figure.RECOVERY, server.secondsToRestart(true), Math::max);
 
             write(server);
-            long stopped = System.nanoTime();
-            member.stop();
-            figures.merge(Figure.RESTART, secondsUntilRead(server, member, stopped), Math::max);
+            figures.merge(Figure.RESTART, server.secondsToRestart(false), Math::max);
         }
         return figures;
     }
@@ -139,21 +135,8 @@ final class GrowingStore implements Trial {
     private Map<Figure, Double> scattered(MeasuredServer server, long size) throws InterruptedException {
         Workload puts = Workload.bulkPuts(1000, 100, size);
         Map<Figure, Double> figures = figuresOf(drive(server, puts, Long.MAX_VALUE, SCATTERED_LOADS * seconds));
-        figures.put(Figure.RECOVERY, secondsOfRecovery(server, server.members().get(0)));
+        figures.put(Figure.RECOVERY, server.secondsToRestart(true));
         figures.put(Figure.RESIDENT, mebibytes(ResidentMemory.of(server.pids()).bytes()));
         return figures;
-    }
-
-    private static double secondsOfRecovery(MeasuredServer server, MeasuredMember member) throws InterruptedException {
-        long killed = System.nanoTime();
-        member.kill();
-        member.awaitEnd();
-        return secondsUntilRead(server, member, killed);
-    }
-
-    private static double secondsUntilRead(MeasuredServer server, MeasuredMember member, long begun) {
-        member.start();
-        server.awaitRead(member);
-        return (System.nanoTime() - begun) / 1e9;
     }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.disk.SlowSyncs;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
@@ -18,8 +19,6 @@ import java.util.Locale;
  * member's other system calls, so the baseline is measured with strace attached too.
  */
 final class SlowMember {
-    private static final String SYNCS = "fsync,fdatasync,msync";
-
     private final Duration delay;
     private final double settleSeconds;
     private final double seconds;
@@ -49,8 +48,7 @@ final class SlowMember {
 
     private void measure(MeasuredServer server, String role, MeasuredMember slow, Duration syncDelay)
             throws InterruptedException {
-        Process strace = attach(slow, syncDelay);
-        try {
+        try (SlowSyncs strace = new SlowSyncs(slow.pid(), syncDelay)) {
             MeasuredMember other = otherThan(server, slow);
             long failures = measure(server, other, puts, settleSeconds).failures();
             StringBuilder row = new StringBuilder(
@@ -62,13 +60,13 @@ final class SlowMember {
                     row.append(String.format(Locale.ROOT, " %,.1f |", result.milliseconds(50)));
                 }
             }
-            if (!strace.isAlive()) {
+            if (!strace.isAttached()) {
                 throw new IllegalStateException("strace could not trace a member of " + server.name());
             }
             rows.add(row + " " + failures + " |\n");
-        } finally {
-            strace.destroy();
-            strace.waitFor();
+        } catch (IOException refused) {
+            throw new UncheckedIOException(
+                    "--slow-member needs strace, and the permission to trace a process", refused);
         }
     }
 
@@ -77,26 +75,6 @@ final class SlowMember {
             throws InterruptedException {
         try (LoadConnections connection = new LoadConnections(through.address(), 1)) {
             return new Driver(connection, server.pids()).closedLoop(workload, Long.MAX_VALUE, duration);
-        }
-    }
-
-    private static Process attach(MeasuredMember member, Duration syncDelay) {
-        List<String> command = new ArrayList<>(List.of(
-                "strace",
-                "-qq",
-                "--follow-forks",
-                "--output=/dev/null",
-                "--trace=" + SYNCS,
-                "--attach=" + member.pid()));
-        if (!syncDelay.isZero()) {
-            command.add("--inject=" + SYNCS + ":delay_enter=" + syncDelay.toMillis() + "ms");
-        }
-        try {
-            return new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-        } catch (IOException missing) {
-            throw new UncheckedIOException("--slow-member needs strace on the PATH", missing);
         }
     }
 

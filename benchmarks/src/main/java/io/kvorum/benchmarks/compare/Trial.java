@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A measurement for which a server is started, alone on the machine, and ended again. */
-interface Trial {
+public interface Trial {
     /** What came out under one name of the report. */
     record Result(String workload, Map<Figure, Double> figures) {
         public Result {

@@ -36,7 +36,8 @@ final class CheckedMember implements AutoCloseable {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.putAll(command.environment());
         // The JVM does not live long enough to benefit from C2, and a killed one leaves its temporary files behind.
-        String options = " -XX:TieredStopAtLevel=1" + (mounts instanceof PrivateMounts own ? " -Djava.io.tmpdir=" + own.directory() : "");
+        String options = " -XX:TieredStopAtLevel=1"
+                + (mounts instanceof PrivateMounts own ? " -Djava.io.tmpdir=" + own.directory() : "");
         environment.merge(JAVA_OPTIONS, options, String::concat);
         this.progress = progress;
         server = new ServerCommand(command.name(), 1, words, environment, command.root()).create();
@@ -46,9 +47,23 @@ final class CheckedMember implements AutoCloseable {
         client = new LedgerClient(process.address(), ledger);
     }
 
-    /** The flags that put the data and the log on separate disks. */
-    static List<String> directoryFlags(ScratchDisk data, ScratchDisk log) {
-        return List.of("--data-dir=" + data.root().resolve("data"), "--wal-dir=" + log.root().resolve("wal"));
+    /** The flags that put the data and the log on separate disks. A consensus plug-in with its own log keeps it with the data. */
+    static List<String> directoryFlags(ServerCommand command, ScratchDisk data, ScratchDisk log)
+            throws InterruptedException {
+        String dataFlag = "--data-dir=" + data.root().resolve("data");
+        return usesWal(command) ? List.of(dataFlag, "--wal-dir=" + log.root().resolve("wal")) : List.of(dataFlag);
+    }
+
+    private static boolean usesWal(ServerCommand command) throws InterruptedException {
+        List<String> words = new ArrayList<>(command.words());
+        words.addAll(List.of("--wal-dir={dir}-wal", "--print-config"));
+        try (MeasuredServer probe =
+                new ServerCommand(command.name(), 1, words, command.environment(), command.root()).create()) {
+            probe.launch();
+            MeasuredMember process = probe.members().get(0);
+            process.awaitEnd();
+            return !process.log().contains("does not use a write-ahead log");
+        }
     }
 
     long pid() {
@@ -67,7 +82,10 @@ final class CheckedMember implements AutoCloseable {
         try {
             all = read("its recovery");
         } catch (Violation failure) {
-            throw new Violation(ledger.newest().map(write -> write + " is lost, with all earlier writes, because ").orElse("") + failure.getMessage());
+            throw new Violation(ledger.newest()
+                            .map(write -> write + " is lost, with all earlier writes, because ")
+                            .orElse("")
+                    + failure.getMessage());
         }
         ledger.verify(all);
     }
@@ -102,7 +120,8 @@ final class CheckedMember implements AutoCloseable {
             }
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
             if (seconds >= TIMEOUT_SECONDS) {
-                throw new Violation("the member did not complete " + goal + " within " + seconds + " s (last error: " + requests.lastError() + ")");
+                throw new Violation("the member did not complete " + goal + " within " + seconds + " s (last error: "
+                        + requests.lastError() + ")");
             }
             if (seconds >= reported + PROGRESS_SECONDS) {
                 reported = seconds;
@@ -124,7 +143,10 @@ final class CheckedMember implements AutoCloseable {
     Section.Failure failure(String situation, Violation violation, String replayCommand) {
         String log = process.log();
         String message = server.name() + ", " + situation + ": " + violation.getMessage();
-        return new Section.Failure(message.endsWith(".") ? message : message + ".", log.substring(Math.max(0, log.length() - LOG_CHARACTERS_MAX)), replayCommand);
+        return new Section.Failure(
+                message.endsWith(".") ? message : message + ".",
+                log.substring(Math.max(0, log.length() - LOG_CHARACTERS_MAX)),
+                replayCommand);
     }
 
     @Override

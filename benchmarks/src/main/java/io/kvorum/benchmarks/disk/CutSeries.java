@@ -42,21 +42,26 @@ final class CutSeries implements AutoCloseable {
     /** Slightly more than the files and directories that the default plug-ins create at the first start. */
     private static final int FIRST_FILES_MAX = 30;
     /** Replaying the log repairs a storage that lost a flush, so the member must flush often and truncate its log at once. */
-    private static final List<String> FLAGS = List.of("--snapshot-count=20", "--snapshot-catchup-entries=1", "--index-checkpoint-bytes=65536", "--compaction-batch-limit=20");
+    private static final List<String> FLAGS = List.of(
+            "--snapshot-count=20",
+            "--snapshot-catchup-entries=1",
+            "--index-checkpoint-bytes=65536",
+            "--compaction-batch-limit=20");
 
     final CheckedMember member;
     private final PrivateMounts mounts;
     private final List<LoopDisk> disks;
     private final SplittableRandom random;
 
-    CutSeries(ServerCommand command, PrivateMounts mounts, FileSystemType type, long seed, Consumer<String> progress) throws IOException {
+    CutSeries(ServerCommand command, PrivateMounts mounts, FileSystemType type, long seed, Consumer<String> progress)
+            throws IOException, InterruptedException {
         this.mounts = mounts;
         random = new SplittableRandom(seed);
         LoopDisk data = new LoopDisk(mounts, "storage", type, DISK_MEBIBYTES);
         LoopDisk log = new LoopDisk(mounts, "log", type, DISK_MEBIBYTES);
         disks = List.of(data, log);
         List<String> flags = new ArrayList<>(FLAGS);
-        flags.addAll(CheckedMember.directoryFlags(data, log));
+        flags.addAll(CheckedMember.directoryFlags(command, data, log));
         member = new CheckedMember(command, mounts, flags, random.nextLong(), progress);
     }
 
@@ -86,16 +91,22 @@ final class CutSeries implements AutoCloseable {
     }
 
     private int countFiles() {
-        return disks.stream().mapToInt(disk -> countTree(mounts.fromOutside(disk.root()).toFile())).sum();
+        return disks.stream()
+                .mapToInt(disk -> countTree(mounts.fromOutside(disk.root()).toFile()))
+                .sum();
     }
 
     /** Unlike Files.walk, tolerates files that disappear. */
     private static int countTree(File file) {
         File[] children = file.listFiles();
-        return 1 + (children == null ? 0 : Stream.of(children).mapToInt(CutSeries::countTree).sum());
+        return 1
+                + (children == null
+                        ? 0
+                        : Stream.of(children).mapToInt(CutSeries::countTree).sum());
     }
 
-    private void cutUnderLoad(Activity activity, int writers, Runnable request, int repetitions) throws Violation, IOException, InterruptedException {
+    private void cutUnderLoad(Activity activity, int writers, Runnable request, int repetitions)
+            throws Violation, IOException, InterruptedException {
         member.complete("a write", 1, member.client::write);
         try (RequestLoop writes = new RequestLoop(writers, member.client::write);
                 RequestLoop loop = new RequestLoop(1, request)) {

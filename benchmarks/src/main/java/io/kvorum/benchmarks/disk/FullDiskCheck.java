@@ -42,7 +42,8 @@ public final class FullDiskCheck implements Check {
             try (PrivateMounts mounts = new PrivateMounts();
                     ScratchDisk data = disk(mounts, "storage");
                     ScratchDisk log = disk(mounts, "log");
-                    CheckedMember member = new CheckedMember(candidate, mounts, CheckedMember.directoryFlags(data, log), 0, progress)) {
+                    CheckedMember member = new CheckedMember(
+                            candidate, mounts, CheckedMember.directoryFlags(candidate, data, log), 0, progress)) {
                 String situation = "full storage disk";
                 try {
                     progress.accept(candidate.name() + ": " + situation);
@@ -62,16 +63,23 @@ public final class FullDiskCheck implements Check {
                 }
             }
         }
-        String summary = "The storage's disk and then the log's disk of a single member were filled. The member had to raise NOSPACE for the storage, serve reads, resume writes without a restart once there was space, and lose nothing.";
-        return new Section(summary, true, failures, List.of(new Table("Rejected writes", List.of("configuration", "full disk", "error"), rows)));
+        String summary =
+                "The storage's disk and then the log's disk of a single member were filled. The member had to raise NOSPACE for the storage, serve reads, resume writes without a restart once there was space, and lose nothing.";
+        return new Section(
+                summary,
+                true,
+                failures,
+                List.of(new Table("Rejected writes", List.of("configuration", "full disk", "error"), rows)));
     }
 
     /** A tmpfs, because ext4 reserves blocks for root, as which the member runs here. */
     private static ScratchDisk disk(PrivateMounts mounts, String name) throws IOException {
-        return new ScratchDisk(mounts, mounts.directory().resolve(name), "tmpfs", DISK_MEBIBYTES, "size=" + DISK_MEBIBYTES + "m");
+        return new ScratchDisk(
+                mounts, mounts.directory().resolve(name), "tmpfs", DISK_MEBIBYTES, "size=" + DISK_MEBIBYTES + "m");
     }
 
-    private static String exhaustStorage(CheckedMember member, ScratchDisk disk) throws Violation, InterruptedException {
+    private static String exhaustStorage(CheckedMember member, ScratchDisk disk)
+            throws Violation, InterruptedException {
         disk.occupy(disk.freeBytes() - LOW_BYTES);
         AtomicInteger alarms = new AtomicInteger();
         try (RequestLoop writes = new RequestLoop(1, () -> {

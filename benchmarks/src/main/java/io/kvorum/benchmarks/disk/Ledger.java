@@ -20,7 +20,8 @@ final class Ledger {
     private record Acknowledged(Write write, long revision) {
         @Override
         public String toString() {
-            return "the acknowledged " + (write.value().isEmpty() ? "deletion" : "put") + " of key " + write.key() + " at revision " + revision;
+            return "the acknowledged " + (write.value().isEmpty() ? "deletion" : "put") + " of key " + write.key()
+                    + " at revision " + revision;
         }
     }
 
@@ -66,7 +67,9 @@ final class Ledger {
 
     /** Describes the newest acknowledged write. */
     synchronized Optional<String> newest() {
-        return acknowledged.values().stream().max(Comparator.comparingLong(Acknowledged::revision)).map(Object::toString);
+        return acknowledged.values().stream()
+                .max(Comparator.comparingLong(Acknowledged::revision))
+                .map(Object::toString);
     }
 
     /** Compares a linearizable read of all keys with the writes. No write may have been acknowledged since that read began. */
@@ -80,7 +83,8 @@ final class Ledger {
             String key = expected.write().key();
             KeyValue row = found.remove(key);
             Write actual = new Write(key, row == null ? ByteString.EMPTY : row.getValue());
-            boolean intact = actual.equals(expected.write()) && (row == null || row.getModRevision() == expected.revision());
+            boolean intact =
+                    actual.equals(expected.write()) && (row == null || row.getModRevision() == expected.revision());
             if (revision < expected.revision() || !(intact || actual.equals(pending.get(key)))) {
                 throw new Violation(expected + " is lost: the store is at revision " + revision + ", and the key "
                         + (row == null ? "does not exist" : "has a value from revision " + row.getModRevision()));
@@ -89,7 +93,8 @@ final class Ledger {
         for (KeyValue row : found.values()) {
             String key = row.getKey().toStringUtf8();
             if (!new Write(key, row.getValue()).equals(pending.get(key))) {
-                throw new Violation("key " + key + " has a value at revision " + row.getModRevision() + " that was never written");
+                throw new Violation(
+                        "key " + key + " has a value at revision " + row.getModRevision() + " that was never written");
             }
         }
     }

@@ -1,12 +1,9 @@
 package io.kvorum.benchmarks.disk;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.grpc.CallOptions;
-import io.grpc.MethodDescriptor.MethodType;
-import io.grpc.stub.ClientCalls;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
@@ -19,10 +16,9 @@ import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
+import io.kvorum.benchmarks.load.BlockingCalls;
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.load.RawCalls;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +47,10 @@ final class LedgerClient implements AutoCloseable {
         byte[] padding = new byte[PADDING_BYTES];
         new SplittableRandom(ledger.count()).nextBytes(padding);
         TxnRequest.Builder request = TxnRequest.newBuilder();
-        request.addFailureBuilder().getRequestPutBuilder().setKey(ByteString.copyFromUtf8("padding")).setValue(ByteString.copyFrom(padding));
+        request.addFailureBuilder()
+                .getRequestPutBuilder()
+                .setKey(ByteString.copyFromUtf8("padding"))
+                .setValue(ByteString.copyFrom(padding));
         send(request);
     }
 
@@ -63,19 +62,24 @@ final class LedgerClient implements AutoCloseable {
         } else {
             request.addSuccessBuilder().getRequestPutBuilder().setKey(key).setValue(write.value());
         }
-        long revision = call("KV/Txn", request, TxnResponse.parser()).getHeader().getRevision();
+        long revision =
+                call("KV/Txn", request, TxnResponse.parser()).getHeader().getRevision();
         ledger.acknowledge(write, revision);
         return revision;
     }
 
     RangeResponse readAll() {
         connection.of(0).resetConnectBackoff();
-        return call("KV/Range", RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS), RangeResponse.parser());
+        return call(
+                "KV/Range", RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS), RangeResponse.parser());
     }
 
     /** Writes, compacts up to that write, and waits until the storage is flushed. */
     void compact() {
-        call("KV/Compact", CompactionRequest.newBuilder().setRevision(write()).setPhysical(true), CompactionResponse.parser());
+        call(
+                "KV/Compact",
+                CompactionRequest.newBuilder().setRevision(write()).setPhysical(true),
+                CompactionResponse.parser());
     }
 
     void defragment() {
@@ -83,24 +87,21 @@ final class LedgerClient implements AutoCloseable {
     }
 
     List<AlarmMember> spaceAlarms() {
-        return call("Maintenance/Alarm", AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE), AlarmResponse.parser()).getAlarmsList();
+        return call("Maintenance/Alarm", AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE), AlarmResponse.parser())
+                .getAlarmsList();
     }
 
     void disarm(AlarmMember alarm) {
-        AlarmRequest.Builder request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE).setMemberID(alarm.getMemberID()).setAlarm(alarm.getAlarm());
+        AlarmRequest.Builder request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                .setMemberID(alarm.getMemberID())
+                .setAlarm(alarm.getAlarm());
         call("Maintenance/Alarm", request, AlarmResponse.parser());
     }
 
     private <T> T call(String method, Message.Builder request, Parser<T> response) {
-        try {
-            return response.parseFrom(ClientCalls.blockingUnaryCall(
-                    connection.of(0),
-                    RawCalls.method(method, MethodType.UNARY, true),
-                    CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS),
-                    request.build().toByteArray()));
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return BlockingCalls.call(connection.of(0), method, options, request.build(), response);
     }
 
     @Override

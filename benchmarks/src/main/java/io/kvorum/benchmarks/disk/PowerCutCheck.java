@@ -6,9 +6,7 @@ import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.disk.CutSeries.Activity;
 import io.kvorum.benchmarks.server.ServerCommand;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,13 +28,21 @@ public final class PowerCutCheck implements Check {
     /** Leaves time for the last cut to finish within three minutes. */
     private static final Duration DEFAULT_TIME = Duration.ofSeconds(165);
 
-    @Option(names = "--cuts", description = "Power cuts for each configuration. Default: 40, or as many as fit into 3 minutes in total.")
+    @Option(
+            names = "--cuts",
+            description = "Power cuts for each configuration. Default: 40, or as many as fit into 3 minutes in total.")
     private @Nullable Integer cuts;
 
-    @Option(names = "--seed", description = "Seed for the writes and the moments of the power cuts; thread timing still varies. Default: random.")
+    @Option(
+            names = "--seed",
+            description =
+                    "Seed for the writes and the moments of the power cuts; thread timing still varies. Default: random.")
     private long seed = ThreadLocalRandom.current().nextInt(1_000_000);
 
-    @Option(names = "--file-systems", split = ",", description = "File systems for the power cuts, which alternate every 10 cuts. Default: ext4,xfs.")
+    @Option(
+            names = "--file-systems",
+            split = ",",
+            description = "File systems for the power cuts, which alternate every 10 cuts. Default: ext4,xfs.")
     private List<FileSystemType> fileSystems = List.of(FileSystemType.values());
 
     /** The results of one candidate, which is not tested further after a failure. */
@@ -58,12 +64,15 @@ public final class PowerCutCheck implements Check {
     }
 
     @Override
+    public void configure() {
+        Check.require(cuts == null || cuts >= 1, "--cuts must be at least 1");
+        Check.require(!fileSystems.isEmpty(), "--file-systems must not be empty");
+    }
+
+    @Override
     public Section run(Subject subject, Consumer<String> progress) throws IOException, InterruptedException {
-        if (fileSystems.isEmpty() || cuts != null && cuts < 1) {
-            return Section.notRun("--cuts must be at least 1, and --file-systems must not be empty.");
-        }
         long end = System.nanoTime() + DEFAULT_TIME.toNanos();
-        Optional<String> obstacle = PrivateMounts.obstacle(fileSystems, "xfs_io");
+        Optional<String> obstacle = obstacle();
         if (obstacle.isPresent()) {
             return Section.notRun(obstacle.get());
         }
@@ -72,32 +81,30 @@ public final class PowerCutCheck implements Check {
         int total = 0;
         boolean complete = true;
         for (ServerCommand candidate : subject.candidates()) {
-            buildStartupCache(candidate, progress);
             long now = System.nanoTime();
-            Tally tally = cut(subject, candidate, now + (end - now) / (subject.candidates().size() - rows.size()), progress);
+            Tally tally = cut(
+                    subject,
+                    candidate,
+                    now + (end - now) / (subject.candidates().size() - rows.size()),
+                    progress);
             tally.failure.ifPresent(failures::add);
             rows.add(row(candidate, tally));
             total += tally.cuts.size();
             complete &= cuts != null || tally.failure.isPresent() || tally.cuts.size() >= CONCLUSIVE_CUTS;
         }
-        String summary = "Power cuts of a single member: " + total + ", with seed " + seed + ". Each discarded all unsynced data; the member then had to recover every acknowledged put and deletion."
+        String summary = "Power cuts of a single member: " + total + ", with seed " + seed
+                + ". Each discarded all unsynced data; the member then had to recover every acknowledged put and deletion."
                 + (complete ? "" : " Too few cuts fit into the time limit; run with --cuts=" + CONCLUSIVE_CUTS + ".");
         return new Section(summary, complete, failures, List.of(new Table("Cuts", headings(), rows)));
     }
 
-    private static void buildStartupCache(ServerCommand candidate, Consumer<String> progress) {
-        String launcher = candidate.words().get(0);
-        if (Path.of(launcher).endsWith("bin/kvorum")) {
-            progress.accept(candidate.name() + ": preparing the startup cache");
-            try {
-                Mounts.INHERITED.run(launcher, "prepare");
-            } catch (IOException failure) {
-                progress.accept("continuing without a startup cache: " + failure.getMessage());
-            }
-        }
+    /** Why this machine cannot cut the power of a file system; empty if it can. */
+    public Optional<String> obstacle() {
+        return PrivateMounts.obstacle(fileSystems, "xfs_io");
     }
 
-    private Tally cut(Subject subject, ServerCommand candidate, long deadline, Consumer<String> progress) throws IOException, InterruptedException {
+    private Tally cut(Subject subject, ServerCommand candidate, long deadline, Consumer<String> progress)
+            throws IOException, InterruptedException {
         Tally tally = new Tally();
         for (int number = 0; continues(tally, deadline); number++) {
             FileSystemType type = fileSystems.get(number % fileSystems.size());
@@ -113,8 +120,10 @@ public final class PowerCutCheck implements Check {
                         series.cutDuring(activity);
                     } catch (Violation violation) {
                         // Begins with the failed series, and runs longer because thread timing varies.
-                        String options = "--seed=" + (seed + number) + " --file-systems=" + type + " --cuts=" + CONCLUSIVE_CUTS;
-                        tally.failure = Optional.of(series.member.failure(situation, violation, subject.replayCommand(this, options)));
+                        String options =
+                                "--seed=" + (seed + number) + " --file-systems=" + type + " --cuts=" + CONCLUSIVE_CUTS;
+                        tally.failure = Optional.of(
+                                series.member.failure(situation, violation, subject.replayCommand(this, options)));
                     }
                 }
                 tally.writes += series.member.ledger.count();
@@ -125,7 +134,8 @@ public final class PowerCutCheck implements Check {
 
     private boolean continues(Tally tally, long deadline) {
         int done = tally.cuts.size();
-        return tally.failure.isEmpty() && (cuts == null ? done < DEFAULT_CUTS && System.nanoTime() < deadline : done < cuts);
+        return tally.failure.isEmpty()
+                && (cuts == null ? done < DEFAULT_CUTS && System.nanoTime() < deadline : done < cuts);
     }
 
     private List<String> headings() {
@@ -136,7 +146,8 @@ public final class PowerCutCheck implements Check {
     }
 
     private List<Table.Cell> row(ServerCommand candidate, Tally tally) {
-        List<Object> cells = new ArrayList<>(List.of(candidate.name(), tally.failure.isEmpty() ? "no loss" : "failed", tally.writes));
+        List<Object> cells = new ArrayList<>(
+                List.of(candidate.name(), tally.failure.isEmpty() ? "no loss" : "failed", tally.writes));
         fileSystems.forEach(type -> cells.add(tally.cutsByType.getOrDefault(type, 0)));
         Stream.of(Activity.values()).forEach(activity -> cells.add(Collections.frequency(tally.cuts, activity)));
         return Table.row(cells.toArray());

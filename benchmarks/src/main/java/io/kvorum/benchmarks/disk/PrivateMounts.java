@@ -22,7 +22,8 @@ final class PrivateMounts implements Mounts, AutoCloseable {
 
     PrivateMounts() throws IOException {
         directory = Files.createTempDirectory("kvorum-disks-").toRealPath();
-        holder = new ProcessBuilder("unshare", "--mount", "--propagation=private", "sh", "-c", HOLD, directory.toString())
+        holder = new ProcessBuilder(
+                        "unshare", "--mount", "--propagation=private", "sh", "-c", HOLD, directory.toString())
                 .redirectErrorStream(true)
                 .start();
         String line = holder.inputReader(StandardCharsets.UTF_8).readLine();
@@ -39,7 +40,8 @@ final class PrivateMounts implements Mounts, AutoCloseable {
         types.forEach(type -> missing.add("mkfs." + type));
         missing.removeIf(PrivateMounts::isOnPath);
         if (!missing.isEmpty()) {
-            return Optional.of("this check needs Linux, root, and these programs on the PATH: " + String.join(", ", missing) + ".");
+            return Optional.of("this check needs Linux, root, and these programs on the PATH: "
+                    + String.join(", ", missing) + ".");
         }
         try (PrivateMounts mounts = new PrivateMounts()) {
             for (FileSystemType type : types) {
@@ -47,7 +49,9 @@ final class PrivateMounts implements Mounts, AutoCloseable {
             }
             return Optional.empty();
         } catch (IOException refused) {
-            return Optional.of("not permitted to mount a file system; run as root, and in a container with --privileged (" + refused.getMessage() + ").");
+            return Optional.of(
+                    "not permitted to mount a file system; run as root, and in a container with --privileged ("
+                            + refused.getMessage() + ").");
         }
     }
 

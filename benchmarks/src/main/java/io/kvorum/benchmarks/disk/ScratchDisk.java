@@ -24,7 +24,12 @@ public class ScratchDisk implements AutoCloseable {
      * @param type {@code tmpfs}, or a type that {@code mkfs} creates in an image file beside the directory
      */
     protected ScratchDisk(Path root, String type, int mebibytes) throws IOException {
-        this(Mounts.INHERITED, root, type, mebibytes, type.equals("tmpfs") ? "mode=0700,size=" + mebibytes + "m" : "loop");
+        this(
+                Mounts.INHERITED,
+                root,
+                type,
+                mebibytes,
+                type.equals("tmpfs") ? "mode=0700,size=" + mebibytes + "m" : "loop");
     }
 
     ScratchDisk(Mounts mounts, Path root, String type, int mebibytes, String options) throws IOException {

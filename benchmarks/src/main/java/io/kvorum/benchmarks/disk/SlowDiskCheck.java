@@ -42,16 +42,19 @@ public final class SlowDiskCheck implements Check {
                 } catch (Violation violation) {
                     failures.add(member.failure("slow disk", violation, subject.replayCommand(this, "")));
                 } catch (IOException refused) {
-                    return Section.notRun("this check needs strace and the permission to trace a process (" + refused.getMessage() + ").");
+                    return Section.notRun("this check needs strace and the permission to trace a process ("
+                            + refused.getMessage() + ").");
                 }
             }
         }
-        String summary = "Every sync of a single member took " + DELAY.toMillis() + " ms during writes and a compaction. The member had to keep serving, without an election or a lost write.";
+        String summary = "Every sync of a single member took " + DELAY.toMillis()
+                + " ms during writes and a compaction. The member had to keep serving, without an election or a lost write.";
         List<String> headings = List.of("configuration", "seconds", "acknowledged writes", "failed writes");
         return new Section(summary, true, failures, List.of(new Table("With slow syncs", headings, rows)));
     }
 
-    private static List<Table.Cell> slowDown(String name, CheckedMember member) throws Violation, IOException, InterruptedException {
+    private static List<Table.Cell> slowDown(String name, CheckedMember member)
+            throws Violation, IOException, InterruptedException {
         member.verify();
         member.complete("the first writes", WRITES, member.client::write);
         long term = member.verify();
@@ -61,8 +64,15 @@ public final class SlowDiskCheck implements Check {
             try (RequestLoop writes = new RequestLoop(CLIENTS, member.client::write);
                     RequestLoop compactions = new RequestLoop(1, member.client::compact)) {
                 // A compaction flushes the storage, which may take more syncs than fit into the request timeout.
-                member.await(WRITES + " writes and a compaction", writes, () -> writes.successes() >= WRITES && compactions.successes() + compactions.failures() > 0);
-                row = Table.row(name, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), writes.successes(), writes.failures());
+                member.await(
+                        WRITES + " writes and a compaction",
+                        writes,
+                        () -> writes.successes() >= WRITES && compactions.successes() + compactions.failures() > 0);
+                row = Table.row(
+                        name,
+                        TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start),
+                        writes.successes(),
+                        writes.failures());
             }
             long laterTerm = member.verify();
             if (laterTerm != term) {

@@ -21,21 +21,25 @@ public final class SlowSyncs implements AutoCloseable {
      * @throws IOException if strace is missing or cannot attach
      */
     public SlowSyncs(long pid, Duration delay) throws IOException {
-        List<String> command = new ArrayList<>(List.of("strace", "--follow-forks", "--output=/dev/null", "--trace=" + CALLS, "--attach=" + pid));
+        List<String> command = new ArrayList<>(
+                List.of("strace", "--follow-forks", "--output=/dev/null", "--trace=" + CALLS, "--attach=" + pid));
         if (!delay.isZero()) {
             command.add("--inject=" + CALLS + ":delay_enter=" + delay.toMillis() + "ms");
         }
         strace = new ProcessBuilder(command).start();
         BufferedReader messages = strace.errorReader(StandardCharsets.UTF_8);
         List<String> errors = new ArrayList<>();
-        for (String line = messages.readLine(); line == null || !line.contains("attached"); line = messages.readLine()) {
+        for (String line = messages.readLine();
+                line == null || !line.contains("attached");
+                line = messages.readLine()) {
             if (line == null) {
                 throw new IOException("strace cannot attach to process " + pid + ": " + String.join(" ", errors));
             }
             errors.add(line);
         }
         // strace reports each new thread, and a full pipe would block the traced process.
-        CompletableFuture.runAsync(() -> messages.lines().forEach(line -> {}), task -> new Thread(task, "strace-output").start());
+        CompletableFuture.runAsync(
+                () -> messages.lines().forEach(line -> {}), task -> new Thread(task, "strace-output").start());
     }
 
     public boolean isAttached() {

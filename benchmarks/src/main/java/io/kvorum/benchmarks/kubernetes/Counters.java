@@ -51,7 +51,7 @@ record Counters(
     }
 
     /** Records the figures of the update phase, which lasted from {@code start} to this moment. */
-    void summarize(Counters start, Result result) {
+    void summarize(Counters start, RunResult result) {
         double writeRate = rateSince(start, Counters::writes);
         result.put(Metric.POD_RATE, rateSince(start, Counters::podWrites));
         result.put(Metric.LEASE_RATE, rateSince(start, Counters::leaseWrites));

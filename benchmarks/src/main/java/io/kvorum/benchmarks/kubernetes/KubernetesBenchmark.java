@@ -86,20 +86,20 @@ final class KubernetesBenchmark implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         progress.println(scenario.describe());
-        List<Result> results = new ArrayList<>();
+        List<RunResult> results = new ArrayList<>();
         if (!endpoints.urls.isEmpty()) {
-            Result result = new Result("cluster");
+            RunResult result = new RunResult("cluster");
             attempt(results, result, () -> measureRunningCluster(result));
         }
         for (ServerCommand command : servers.commands(1)) {
-            Result result = new Result(command.name());
+            RunResult result = new RunResult(command.name());
             attempt(results, result, () -> measure(command, result));
         }
         if (servers.catchUpMebibytes > 0) {
             List<ServerCommand> clusters = servers.commands(3);
             for (int i = 0; i < clusters.size(); i++) {
                 ServerCommand command = clusters.get(i);
-                Result result = results.get(i);
+                RunResult result = results.get(i);
                 attempt(results, result, () -> measureCatchUp(command, result));
             }
         }
@@ -120,7 +120,8 @@ final class KubernetesBenchmark implements Callable<Integer> {
     }
 
     /** A server that fails does not keep the others from being measured. The files are written after every step. */
-    private void attempt(List<Result> results, Result result, Step step) throws IOException, InterruptedException {
+    private void attempt(List<RunResult> results, RunResult result, Step step)
+            throws IOException, InterruptedException {
         if (!results.contains(result)) {
             results.add(result);
         }
@@ -146,14 +147,14 @@ final class KubernetesBenchmark implements Callable<Integer> {
                 : message;
     }
 
-    private void measureRunningCluster(Result result) throws InterruptedException {
+    private void measureRunningCluster(RunResult result) throws InterruptedException {
         try (RunningCluster cluster = new RunningCluster(endpoints, scenario)) {
             progress.println("writing under " + cluster.prefix() + "; if the run is interrupted, delete that prefix");
             new LoadRun(scenario, cluster, result, progress).run();
         }
     }
 
-    private void measure(ServerCommand command, Result result) throws IOException, InterruptedException {
+    private void measure(ServerCommand command, RunResult result) throws IOException, InterruptedException {
         try (StartedServer server = new StartedServer(command, output)) {
             LoadRun run = new LoadRun(scenario, server, result, progress);
             run.run();
@@ -166,7 +167,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
         }
     }
 
-    private void measureCatchUp(ServerCommand command, Result result) throws InterruptedException {
+    private void measureCatchUp(ServerCommand command, RunResult result) throws InterruptedException {
         progress.println(command.name() + ": starting three members");
         try (MeasuredServer cluster = command.start()) {
             Workload fill = Workload.podFill(scenario.podBytes);

@@ -19,7 +19,7 @@ final class LoadRun {
 
     private final Scenario scenario;
     private final Target target;
-    private final Result result;
+    private final RunResult result;
     private final StoreClient client;
     private final WriteLog log;
     private final Population pods;
@@ -30,7 +30,7 @@ final class LoadRun {
     private final Compactor compactor;
     private volatile boolean running = true;
 
-    LoadRun(Scenario scenario, Target target, Result result, PrintWriter progress) {
+    LoadRun(Scenario scenario, Target target, RunResult result, PrintWriter progress) {
         this.scenario = scenario;
         this.target = target;
         this.result = result;

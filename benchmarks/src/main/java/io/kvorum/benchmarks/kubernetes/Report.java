@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The results of all servers as a Markdown table and as CSV. */
-record Report(List<Result> results) {
+record Report(List<RunResult> results) {
     /** Ratios are relative to the server with this name. */
     static final String BASELINE = "etcd";
 
     String table() {
-        Optional<Result> etcd = results.stream().filter(Report::isBaseline).findFirst();
+        Optional<RunResult> etcd = results.stream().filter(Report::isBaseline).findFirst();
         StringBuilder text = new StringBuilder("| |");
         results.forEach(result -> text.append(' ').append(result.server()).append(" |"));
         text.append(" target |\n").append("|---".repeat(results.size() + 2)).append("|\n");
@@ -27,7 +27,7 @@ record Report(List<Result> results) {
             }
         }
         text.append('\n');
-        for (Result result : results) {
+        for (RunResult result : results) {
             if (result.problems().isEmpty()) {
                 text.append("- ").append(result.server()).append(": every watcher saw every revision.\n");
             }
@@ -36,11 +36,11 @@ record Report(List<Result> results) {
         return text.toString();
     }
 
-    private static boolean isBaseline(Result result) {
+    private static boolean isBaseline(RunResult result) {
         return result.server().equals(BASELINE);
     }
 
-    private static String cell(Metric metric, Result result, double baseline) {
+    private static String cell(Metric metric, RunResult result, double baseline) {
         double value = result.get(metric);
         if (!Double.isFinite(value)) {
             return "";
@@ -60,7 +60,7 @@ record Report(List<Result> results) {
     String csv() {
         StringBuilder text = new StringBuilder("server,phase,seconds");
         Stream.of(Series.values()).forEach(series -> text.append(',').append(series.title()));
-        for (Result result : results) {
+        for (RunResult result : results) {
             for (Sample sample : result.samples()) {
                 text.append('\n').append(result.server()).append(',');
                 text.append(sample.phase().name().toLowerCase(Locale.ROOT))

@@ -16,7 +16,7 @@ final class Sampler {
 
     private final Supplier<Counters> counters;
     private final WriteLog log;
-    private final Result result;
+    private final RunResult result;
     private final PrintWriter progress;
     private final Histogram latencies = new Histogram(2);
     private Sample.Phase phase = Sample.Phase.LOAD;
@@ -24,7 +24,7 @@ final class Sampler {
     private Counters previous;
     private Counters shown;
 
-    Sampler(Supplier<Counters> counters, WriteLog log, Result result, PrintWriter progress) {
+    Sampler(Supplier<Counters> counters, WriteLog log, RunResult result, PrintWriter progress) {
         this.counters = counters;
         this.log = log;
         this.result = result;

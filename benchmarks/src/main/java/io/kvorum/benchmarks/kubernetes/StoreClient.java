@@ -1,17 +1,14 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
@@ -25,8 +22,8 @@ import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.api.etcdserverpb.StatusResponse;
+import io.kvorum.benchmarks.load.BlockingCalls;
 import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.load.RawCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -102,7 +99,7 @@ final class StoreClient implements AutoCloseable {
                 .setName(user)
                 .setPassword(password)
                 .build();
-        token = call(
+        token = BlockingCalls.call(
                         anonymous(Connection.CONTROL),
                         "Auth/Authenticate",
                         timeout(),
@@ -149,17 +146,7 @@ final class StoreClient implements AutoCloseable {
     }
 
     private <T> T call(String method, CallOptions options, Message request, Parser<T> parser) {
-        return call(channel(Connection.CONTROL), method, options, request, parser);
-    }
-
-    private static <T> T call(Channel channel, String method, CallOptions options, Message request, Parser<T> parser) {
-        byte[] response = ClientCalls.blockingUnaryCall(
-                channel, RawCalls.method(method, MethodType.UNARY, true), options, request.toByteArray());
-        try {
-            return parser.parseFrom(response);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new IllegalStateException("the response to " + method + " is malformed", malformed);
-        }
+        return BlockingCalls.call(channel(Connection.CONTROL), method, options, request, parser);
     }
 
     @Override

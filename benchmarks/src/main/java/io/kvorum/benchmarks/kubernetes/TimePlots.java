@@ -13,17 +13,17 @@ final class TimePlots {
 
     private TimePlots() {}
 
-    static String svg(List<Result> results) {
+    static String svg(List<RunResult> results) {
         List<Chart> charts = new ArrayList<>();
         for (Series series : Series.values()) {
             charts.add(new Chart(
                     series.title(),
                     results.stream().map(result -> points(result, series)).toList()));
         }
-        return LineCharts.svg(results.stream().map(Result::server).toList(), charts);
+        return LineCharts.svg(results.stream().map(RunResult::server).toList(), charts);
     }
 
-    private static List<Point> points(Result result, Series series) {
+    private static List<Point> points(RunResult result, Series series) {
         List<Sample> samples = result.updateSamples().stream()
                 .filter(sample -> Double.isFinite(sample.value(series)))
                 .toList();

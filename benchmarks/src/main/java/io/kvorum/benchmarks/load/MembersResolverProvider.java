@@ -19,9 +19,10 @@ public final class MembersResolverProvider extends NameResolverProvider {
         return true;
     }
 
+    /** Lower than that of the DNS resolver, because the highest priority also resolves targets without a scheme. */
     @Override
     protected int priority() {
-        return 5;
+        return 0;
     }
 
     @Override

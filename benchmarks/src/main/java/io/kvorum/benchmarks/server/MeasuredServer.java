@@ -135,6 +135,21 @@ public final class MeasuredServer implements AutoCloseable {
         return DiskUsage.bytes(directory);
     }
 
+    /** Kills or stops the first member and starts it again. Returns the time from the signal to its first linearizable read. */
+    public double secondsToRestart(boolean kill) throws InterruptedException {
+        MeasuredMember member = members.get(0);
+        long signalled = System.nanoTime();
+        if (kill) {
+            member.kill();
+            member.awaitEnd();
+        } else {
+            member.stop();
+        }
+        member.start();
+        awaitRead(member);
+        return (System.nanoTime() - signalled) / 1e9;
+    }
+
     /** Waits until a member answers a put; if it ends or takes too long, all members are ended. */
     public void awaitAnswer(MeasuredMember member) {
         awaitAnswer(member, Workload.rangeFill());

@@ -27,4 +27,16 @@ final class BaselineReportTest {
             | put | on disk MiB | 0 | 5 |  |
             """);
     }
+
+    @Test
+    void aDifferenceWithinTheSpreadOfTheRoundsIsNeitherBetterNorWorse() {
+        Comparison comparison = new Comparison(List.of("default", "mine"));
+        comparison.add("put", "default", Map.of(Figure.RATE, 100.0));
+        comparison.add("put", "default", Map.of(Figure.RATE, 200.0));
+        comparison.add("put", "mine", Map.of(Figure.RATE, 190.0));
+        comparison.add("put", "mine", Map.of(Figure.RATE, 410.0));
+
+        assertThat(new BaselineReport(comparison).table())
+                .contains("| put | rate/s | 150 (100 to 200) | 300 (190 to 410) | within the spread |");
+    }
 }

@@ -16,7 +16,8 @@ final class LedgerTest {
         ledger.acknowledge(write("new"), 3);
 
         ledger.verify(store(9, row(write("new"), 3)));
-        for (RangeResponse wrong : List.of(store(9), store(9, row(write("new"), 2)), store(9, row(write("other"), 3)))) {
+        for (RangeResponse wrong :
+                List.of(store(9), store(9, row(write("new"), 2)), store(9, row(write("other"), 3)))) {
             assertThatThrownBy(() -> ledger.verify(wrong)).hasMessageContaining("put of key k at revision 3 is lost");
         }
     }
@@ -28,7 +29,8 @@ final class LedgerTest {
 
         ledger.verify(store(3));
         for (RangeResponse wrong : List.of(store(1), store(3, row(write("old"), 2)))) {
-            assertThatThrownBy(() -> ledger.verify(wrong)).hasMessageContaining("deletion of key k at revision 3 is lost");
+            assertThatThrownBy(() -> ledger.verify(wrong))
+                    .hasMessageContaining("deletion of key k at revision 3 is lost");
         }
     }
 
@@ -47,7 +49,11 @@ final class LedgerTest {
     }
 
     private static KeyValue row(Ledger.Write write, long revision) {
-        return KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(write.key())).setValue(write.value()).setModRevision(revision).build();
+        return KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8(write.key()))
+                .setValue(write.value())
+                .setModRevision(revision)
+                .build();
     }
 
     private static RangeResponse store(long revision, KeyValue... rows) {

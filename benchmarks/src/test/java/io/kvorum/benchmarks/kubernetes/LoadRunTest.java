@@ -27,7 +27,7 @@ import picocli.CommandLine;
 /** Runs the workload against a real member, through a connection that misbehaves in one way per test. */
 final class LoadRunTest {
     private final Kvorum member = Kvorum.embedded().inMemory().port(0).start();
-    private final Result result = new Result("kvorum");
+    private final RunResult result = new RunResult("kvorum");
 
     private record Member(StoreClient client, String prefix, boolean allowsCompaction) implements Target {
         @Override

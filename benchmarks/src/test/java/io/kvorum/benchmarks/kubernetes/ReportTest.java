@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 final class ReportTest {
     @Test
     void targetsAreJudgedAgainstEtcdOrAnAbsoluteBound() {
-        Result etcd = new Result("etcd");
+        RunResult etcd = new RunResult("etcd");
         etcd.put(Metric.POD_RATE, 500);
         etcd.put(Metric.DISK, 1_000);
-        Result kvorum = new Result("kvorum");
+        RunResult kvorum = new RunResult("kvorum");
         kvorum.put(Metric.POD_RATE, 1_000);
         kvorum.put(Metric.DISK, 700);
         kvorum.put(Metric.RESIDENT, 300);
@@ -36,7 +36,7 @@ final class ReportTest {
         Target.Usage usage = new Target.Usage(0, 0, 0, 0);
         Counters start = new Counters(0, 0, 0, 0, 0, 0, new Compactor.Totals(0, 0, 0), usage, 0);
         Counters end = new Counters(10_000_000_000L, 0, 0, 9_000, 0, 450, new Compactor.Totals(1, 2, 1_000), usage, 0);
-        Result result = new Result("kvorum");
+        RunResult result = new RunResult("kvorum");
         end.summarize(start, result);
         assertThat(new Report(List.of(result)).table())
                 .contains("| writes/s during compactions | 500 |")
@@ -47,7 +47,7 @@ final class ReportTest {
 
     @Test
     void plotsShowTheUpdatePhaseOfTheSeriesThatWereObserved() {
-        Result result = new Result("kvorum");
+        RunResult result = new RunResult("kvorum");
         result.add(new Sample(Sample.Phase.LOAD, 1, Map.of(Series.RESIDENT, 1.0)));
         result.add(new Sample(Sample.Phase.UPDATES, 1, Map.of(Series.DISK, 50.0)));
         result.add(new Sample(Sample.Phase.UPDATES, 2, Map.of(Series.DISK, 100.0)));

@@ -2,11 +2,14 @@ package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.benchmarks.disk.SlowSyncs;
+import io.kvorum.e2e.Programs;
 import io.kvorum.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -34,7 +37,7 @@ final class SlowSyncsIT {
     void theClientsOfASlowFollowerDoNotWaitForItsSyncs() throws IOException {
         ClusterMember slow = cluster.follower();
         long term = slow.awaitStatus().getRaftTerm();
-        try (SlowSyncs delay = new SlowSyncs(slow, Duration.ofSeconds(1))) {
+        try (SlowSyncs delay = slowDown(slow, Duration.ofSeconds(1))) {
             long syncs = slow.metric(SYNCS);
             for (int i = 0; i < 100; i++) {
                 long revision = slow.client().put("key", "value");
@@ -49,7 +52,7 @@ final class SlowSyncsIT {
     void aSlowLeaderHandsOverOnce() throws IOException {
         ClusterMember slow = cluster.leader();
         long term = slow.awaitStatus().getRaftTerm();
-        try (SlowSyncs delay = new SlowSyncs(slow, Duration.ofMillis(600))) {
+        try (SlowSyncs delay = slowDown(slow, Duration.ofMillis(600))) {
             Await.until(slow.process()::log, () -> {
                 slow.client().put("key", "value");
                 return !slow.leads();
@@ -66,13 +69,23 @@ final class SlowSyncsIT {
         ClusterMember leader = cluster.leader();
         long term = leader.awaitStatus().getRaftTerm();
         Duration sync = Duration.ofMillis(2_500);
-        try (SlowSyncs first = new SlowSyncs(cluster.member(1), sync);
-                SlowSyncs second = new SlowSyncs(cluster.member(2), sync);
-                SlowSyncs third = new SlowSyncs(cluster.member(3), sync)) {
+        try (SlowSyncs first = slowDown(cluster.member(1), sync);
+                SlowSyncs second = slowDown(cluster.member(2), sync);
+                SlowSyncs third = slowDown(cluster.member(3), sync)) {
             for (ClusterMember member : cluster.members()) {
                 member.client().put("key", "value");
             }
         }
         assertThat(leader.awaitStatus().getRaftTerm()).isEqualTo(term);
+    }
+
+    private static SlowSyncs slowDown(ClusterMember member, Duration delay) throws IOException {
+        Programs.require("strace");
+        try {
+            return new SlowSyncs(member.process().pid(), delay);
+        } catch (IOException failure) {
+            Assumptions.assumeFalse(failure.toString().contains("not permitted"), "may not trace another process here");
+            throw failure;
+        }
     }
 }

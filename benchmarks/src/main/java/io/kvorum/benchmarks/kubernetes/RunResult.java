@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /** What was measured on one server. A run that fails keeps the figures that it had until then. */
-final class Result {
+final class RunResult {
     private final String server;
     private final Map<Metric, Double> figures = new EnumMap<>(Metric.class);
     private final List<Sample> samples = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    Result(String server) {
+    RunResult(String server) {
         this.server = server;
     }
 

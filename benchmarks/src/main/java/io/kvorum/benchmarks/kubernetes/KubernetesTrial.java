@@ -1,0 +1,54 @@
+package io.kvorum.benchmarks.kubernetes;
+
+import io.kvorum.benchmarks.compare.Figure;
+import io.kvorum.benchmarks.compare.Trial;
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A short run of the Kubernetes workload, for the plug-in report. The servers' logs stay in the root of their command.
+ *
+ * @param compactionInterval in seconds; the updates last for three intervals
+ */
+public record KubernetesTrial(int nodes, double compactionInterval) implements Trial {
+    @Override
+    public String name() {
+        return "kubernetes";
+    }
+
+    /** @throws IllegalStateException if a request fails or a result is wrong */
+    @Override
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+        Scenario scenario = new Scenario();
+        scenario.nodes = nodes;
+        scenario.compactionInterval = compactionInterval;
+        scenario.seconds = 3 * compactionInterval;
+        RunResult run = new RunResult(command.name());
+        try (StartedServer server = new StartedServer(command, command.root())) {
+            new LoadRun(scenario, server, run, progress).run();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        if (run.get(Metric.FAILED_REQUESTS) > 0) {
+            run.addProblem((long) run.get(Metric.FAILED_REQUESTS) + " requests timed out or were refused");
+        }
+        if (!run.problems().isEmpty()) {
+            throw new IllegalStateException(String.join("; ", run.problems()));
+        }
+        return List.of(
+                new Result("Kubernetes: pod updates", Map.of(Figure.RATE, run.get(Metric.POD_RATE))),
+                new Result("Kubernetes: lease updates", Map.of(Figure.RATE, run.get(Metric.LEASE_RATE))),
+                new Result("Kubernetes: all writes", Map.of(Figure.P99, run.get(Metric.WRITE_P99))),
+                new Result("Kubernetes: slowest paged list", Map.of(Figure.TAKEN, run.get(Metric.SLOWEST_LIST))),
+                new Result(
+                        "Kubernetes: server",
+                        Map.of(
+                                Figure.WRITTEN, run.get(Metric.WRITE_AMPLIFICATION),
+                                Figure.RESIDENT, run.get(Metric.RESIDENT),
+                                Figure.DISK, run.get(Metric.DISK))));
+    }
+}

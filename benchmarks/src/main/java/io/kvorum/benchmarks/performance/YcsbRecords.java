@@ -1,0 +1,111 @@
+package io.kvorum.benchmarks.performance;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.api.etcdserverpb.RequestOp;
+import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.benchmarks.load.Workload;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** YCSB's operations on a table of 1 kB records. Each value starts with its key, so every read can be verified. Thread-safe. */
+final class YcsbRecords {
+    static final int VALUE_BYTES = 1_000;
+    private static final int SCAN_RECORDS_MAX = 100;
+    private static final String PREFIX = "user/";
+    private static final ByteString PREFIX_END = ByteString.copyFromUtf8("user0");
+    private static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
+
+    private final ClientPool clients;
+    private final Zipfian ranks;
+    private final AtomicInteger nextRecord = new AtomicInteger();
+    private final BitSet acknowledged = new BitSet();
+
+    /** All records below this number exist. Concurrent inserts complete in any order. */
+    private volatile int readable;
+
+    /** @param records how many the caller inserts before any other operation */
+    YcsbRecords(ClientPool clients, int records) {
+        this.clients = clients;
+        this.ranks = new Zipfian(records);
+    }
+
+    void insert() {
+        int record = nextRecord.getAndIncrement();
+        write(record);
+        synchronized (acknowledged) {
+            acknowledged.set(record);
+            readable = acknowledged.nextClearBit(readable);
+        }
+    }
+
+    void read() {
+        scan(popular(), 1);
+    }
+
+    void readLatest() {
+        scan(readable - 1 - popular(), 1);
+    }
+
+    void update() {
+        write(popular());
+    }
+
+    void readModifyWrite() {
+        int record = popular();
+        scan(record, 1);
+        write(record);
+    }
+
+    void scan() {
+        scan(popular(), ThreadLocalRandom.current().nextInt(1, SCAN_RECORDS_MAX + 1));
+    }
+
+    private int popular() {
+        return ranks.next(ThreadLocalRandom.current());
+    }
+
+    private void write(int record) {
+        ByteString key = key(record);
+        byte[] value = new byte[VALUE_BYTES];
+        ThreadLocalRandom.current().nextBytes(value);
+        key.copyTo(value, 0);
+        PutRequest.Builder put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value));
+        clients.write(List.of(RequestOp.newBuilder().setRequestPut(put).build()));
+    }
+
+    private void scan(int record, int limit) {
+        ByteString first = key(record);
+        RangeRequest.Builder request = RangeRequest.newBuilder().setKey(first);
+        if (limit > 1) {
+            request.setRangeEnd(PREFIX_END).setLimit(limit);
+        }
+        List<KeyValue> found = clients.read(request.build()).getKvsList();
+        require(!found.isEmpty() && found.get(0).getKey().equals(first), first, "does not find that key");
+        ByteString previous = ByteString.EMPTY;
+        for (KeyValue pair : found) {
+            require(KEY_ORDER.compare(previous, pair.getKey()) < 0, first, "returns keys out of order");
+            require(
+                    pair.getValue().size() == VALUE_BYTES && pair.getValue().startsWith(pair.getKey()),
+                    first,
+                    "returns a value that was never written for its key");
+            previous = pair.getKey();
+        }
+    }
+
+    private static void require(boolean condition, ByteString first, String fault) {
+        if (!condition) {
+            throw new IllegalStateException("a read from key " + first.toStringUtf8() + " " + fault);
+        }
+    }
+
+    /** Hashed as in YCSB, so that the popular records are spread over the key space. */
+    private static ByteString key(int record) {
+        return ByteString.copyFromUtf8(PREFIX + HexFormat.of().toHexDigits(Workload.mix(record)));
+    }
+}

@@ -1,0 +1,5 @@
+/** The performance check of the plug-in report, with the YCSB workloads and the replay of an archive. */
+@NullMarked
+package io.kvorum.benchmarks.performance;
+
+import org.jspecify.annotations.NullMarked;

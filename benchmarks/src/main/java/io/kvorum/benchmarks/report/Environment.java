@@ -1,0 +1,58 @@
+package io.kvorum.benchmarks.report;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The hardware and the versions that a report was made with. */
+final class Environment {
+    private Environment() {}
+
+    /** @param directory where the servers keep their data */
+    static Map<String, String> describe(Path launcher, Path directory) throws IOException {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("started", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        facts.put("server", version(launcher));
+        facts.put("Java", System.getProperty("java.vendor") + " " + Runtime.version());
+        facts.put(
+                "system",
+                String.join(
+                        " ",
+                        System.getProperty("os.name"),
+                        System.getProperty("os.version"),
+                        System.getProperty("os.arch")));
+        facts.put(
+                "processors",
+                Runtime.getRuntime().availableProcessors() + " × " + field("/proc/cpuinfo", "model name"));
+        facts.put("memory", field("/proc/meminfo", "MemTotal"));
+        facts.put("file system", Files.getFileStore(directory).type());
+        facts.put(
+                "load average at the start",
+                Files.readString(Path.of("/proc/loadavg")).split(" ")[0]);
+        return facts;
+    }
+
+    private static String version(Path launcher) throws IOException {
+        Process process = new ProcessBuilder(launcher.toString(), "--version")
+                .redirectErrorStream(true)
+                .start();
+        return String.join(
+                "; ",
+                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList());
+    }
+
+    private static String field(String file, String name) throws IOException {
+        return Files.readAllLines(Path.of(file)).stream()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.substring(line.indexOf(':') + 1).strip())
+                .findFirst()
+                .orElse("unknown");
+    }
+}

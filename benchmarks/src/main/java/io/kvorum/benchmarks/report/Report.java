@@ -1,0 +1,77 @@
+package io.kvorum.benchmarks.report;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.kvorum.benchmarks.check.Check;
+import io.kvorum.benchmarks.check.Section;
+import io.kvorum.benchmarks.check.Section.Outcome;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The results of all checks.
+ *
+ * @param subject the names of the judged configurations
+ * @param sections in the order of the page
+ * @param environment the hardware, versions and settings
+ */
+record Report(String subject, Map<Check, Section> sections, Map<String, String> environment) {
+    private static final int JSON_FORMAT = 1;
+
+    /** The worst outcome of any check. */
+    Outcome outcome() {
+        return Collections.max(sections.values().stream().map(Section::outcome).toList());
+    }
+
+    String verdict() {
+        return switch (outcome()) {
+            case PASSED -> "PASSED: " + subject + " passed all checks.";
+            case INCOMPLETE ->
+                "INCOMPLETE: no fault was found in " + subject + ", but these checks did not run in full: "
+                        + names(Outcome.INCOMPLETE) + ".";
+            case FAILED -> "FAILED: these checks found a fault: " + names(Outcome.FAILED) + ".";
+        };
+    }
+
+    private String names(Outcome outcome) {
+        return sections.keySet().stream()
+                .filter(check -> sections.get(check).outcome() == outcome)
+                .map(Check::name)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The first failure of each check; the later ones usually have the same cause. */
+    List<Section.Failure> firstFailures() {
+        return sections.values().stream()
+                .flatMap(section -> section.failures().stream().limit(1))
+                .toList();
+    }
+
+    String json() {
+        Gson gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+        JsonArray checks = new JsonArray();
+        sections.forEach((check, section) -> {
+            JsonObject result = new JsonObject();
+            result.addProperty("name", check.name());
+            result.addProperty("outcome", word(section.outcome()));
+            gson.toJsonTree(section).getAsJsonObject().asMap().forEach(result::add);
+            checks.add(result);
+        });
+        JsonObject report = new JsonObject();
+        report.addProperty("format", JSON_FORMAT);
+        report.addProperty("outcome", word(outcome()));
+        report.addProperty("verdict", verdict());
+        report.add("environment", gson.toJsonTree(environment));
+        report.add("checks", checks);
+        return gson.toJson(report) + "\n";
+    }
+
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,93 @@
+package io.kvorum.benchmarks.report;
+
+import io.kvorum.benchmarks.check.Check;
+import io.kvorum.benchmarks.check.Section;
+import io.kvorum.benchmarks.check.Section.Failure;
+import io.kvorum.benchmarks.check.Subject;
+import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.report.TestResult.Status;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Reports each rule of the extension point with the results of its contract tests, which Maven has just run. */
+record RulesCheck(Path testReports) implements Check {
+    @Override
+    public String name() {
+        return "rules";
+    }
+
+    @Override
+    public String title() {
+        return "Contract rules";
+    }
+
+    @Override
+    public Section run(Subject subject, Consumer<String> progress) throws IOException {
+        List<TestResult> tests = TestResult.readAll(testReports).stream()
+                .filter(test -> !test.isSimulation())
+                .toList();
+        Set<String> extensionPoints = tests.stream()
+                .flatMap(test -> test.rules().stream())
+                .map(RulesCheck::prefix)
+                .collect(Collectors.toSet());
+        List<List<Table.Cell>> rows = new ArrayList<>();
+        List<String> untested = new ArrayList<>();
+        for (String line : Resources.text("rules.txt").lines().toList()) {
+            String[] fields = line.split(" \\| ");
+            String rule = fields[0];
+            if (extensionPoints.contains(prefix(rule))) {
+                List<TestResult> ofRule = tests.stream()
+                        .filter(test -> test.rules().contains(rule))
+                        .toList();
+                rows.add(Table.row(rule, fields[1], results(ofRule)));
+                if (with(Status.SKIPPED, ofRule).size() == ofRule.size()) {
+                    untested.add(rule);
+                }
+            }
+        }
+        List<Failure> failures = with(Status.FAILED, tests).stream()
+                .map(test -> test.failure(test.firstLine() + " (" + test.selector() + ")", ""))
+                .toList();
+        if (untested.size() == rows.size()) {
+            return new Section(
+                    "Not run: " + testReports + " has no results of contract tests.", false, failures, List.of());
+        }
+        List<List<Table.Cell>> skipped = with(Status.SKIPPED, tests).stream()
+                .map(test -> Table.row(test.method(), test.firstLine().replaceFirst(".*Assumption failed: ", "")))
+                .toList();
+        return new Section(
+                "Tests: " + results(tests) + "."
+                        + (untested.isEmpty()
+                                ? ""
+                                : " Rules that were not tested: " + String.join(", ", untested) + "."),
+                true,
+                failures,
+                List.of(
+                        new Table("Rules", List.of("rule", "requirement", "tests"), rows),
+                        new Table("Skipped tests", List.of("test", "reason"), skipped)));
+    }
+
+    private static String prefix(String rule) {
+        return rule.split("-")[0];
+    }
+
+    private static List<TestResult> with(Status status, List<TestResult> tests) {
+        return tests.stream().filter(test -> test.status() == status).toList();
+    }
+
+    private static String results(List<TestResult> tests) {
+        List<String> counts = new ArrayList<>();
+        for (Status status : List.of(Status.FAILED, Status.PASSED, Status.SKIPPED)) {
+            int count = with(status, tests).size();
+            if (count > 0) {
+                counts.add(count + " " + Report.word(status));
+            }
+        }
+        return counts.isEmpty() ? "none" : String.join(", ", counts);
+    }
+}

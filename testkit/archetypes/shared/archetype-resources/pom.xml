@@ -40,6 +40,21 @@
       <version>${kvorum.version}</version>
       <scope>test</scope>
     </dependency>
+#if ("@point@" == "client-transport")
+    <!-- The server's listener service, for the contract tests -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-transport-netty</artifactId>
+      <version>${kvorum.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.grpc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+#end
 #if ("@simulated@" == "true")
     <dependency>
       <groupId>io.kvorum</groupId>
@@ -119,19 +134,34 @@
   </build>
 
   <profiles>
-    <!-- Measures a server with and without this plug-in; see README.md -->
+    <!-- Writes the plug-in report; see README.md -->
     <profile>
       <id>compare</id>
       <properties>
         <compare.settings>--@flag@=${artifactId}</compare.settings>
 #if ("@point@" == "peer-transport")
-        <compare.options>--store-keys=100000 --seconds=2 --rounds=3 --members=3</compare.options>
+        <compare.options>--members=3</compare.options>
 #else
-        <compare.options>--store-keys=100000 --seconds=2 --rounds=3</compare.options>
+        <compare.options>--members=1</compare.options>
 #end
+        <seeds>20</seeds>
+        <!-- A new directory for each build, so that the report never shows the tests of an earlier one -->
+        <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
+        <compare.tests>target/surefire-reports/${maven.build.timestamp}</compare.tests>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- The report shows the failures, and then fails the build -->
+              <testFailureIgnore>true</testFailureIgnore>
+              <reportsDirectory>${compare.tests}</reportsDirectory>
+              <systemPropertyVariables>
+                <seeds>${seeds}</seeds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
@@ -197,9 +227,9 @@
                   <executable>${java.home}/bin/java</executable>
                   <commandlineArgs>-Dslf4j.internal.verbosity=ERROR -Xmx1g -XX:+UseParallelGC
                     -cp target/load-generator/*:target/kvorum-${kvorum.version}/lib/*
-                    io.kvorum.benchmarks.compare.CompareParts target/kvorum-${kvorum.version}/bin/kvorum target/plugins
-                    default= "${project.artifactId}=${compare.settings}" --directory=target/comparison
-                    --plots=target/comparison.svg ${compare.options}</commandlineArgs>
+                    io.kvorum.benchmarks.report.PluginReport --launcher=target/kvorum-${kvorum.version}/bin/kvorum
+                    --plugins=target/plugins --test-reports=${compare.tests} --durable=@simulated@
+                    "${project.artifactId}=${compare.settings}" ${compare.options}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -1,8 +1,10 @@
 package io.kvorum.docs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kvorum.e2e.BenchmarkTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,19 +119,39 @@ final class PluginProjectIT {
                 "<dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>"
                         + libraryVersion + "</version></dependency>");
 
-        String output = build.run(
+        String output =
+                report(0, project, "--checks=rules,simulation,performance --rounds=1 --seconds=0.2 --store-keys=300");
+
+        assertThat(output)
+                .contains("in com.example.MyContractTest", "in com.example.MySimulationTest")
+                .contains("rules: passed", "simulation: passed", "performance: passed")
+                .doesNotContain("DEBUG io.grpc");
+        assertThat(project.resolve("target/report.html"))
+                .content(UTF_8)
+                .contains("mine vs. default", "STO-5", "YCSB F", "Kubernetes: pod updates", "bytes written per byte");
+        assertThat(project.resolve("target/plugins/mine").toFile().list())
+                .containsExactlyInAnyOrder("mine.jar", "pcollections.jar");
+
+        // The contract tests and the simulation cannot see a missing fsync.
+        BenchmarkTool.assumePowerCuts();
+        replace(
+                project.resolve("src/main/java/com/example/RowFile.java"),
+                "force(draft, StandardOpenOption.WRITE);",
+                "");
+        assertThat(report(1, project, "--checks=rules,simulation,power-cuts --cuts=20 --seed=1"))
+                .contains("rules: passed", "simulation: passed", "FAILED: these checks found a fault: power-cuts.")
+                .containsPattern("the acknowledged \\w+ of key key-\\d+ at revision \\d+ is lost");
+    }
+
+    private static String report(int status, Path project, String options) throws IOException, InterruptedException {
+        return build.run(
+                status,
                 project,
                 "verify",
                 "-Pcompare",
                 "-Dseeds=1",
                 "-DargLine=-XX:TieredStopAtLevel=1",
-                "-Dcompare.options=--workloads=put1 --rounds=1 --seconds=0.2 --warmup=0.1 --no-empty-call");
-
-        assertThat(output)
-                .contains("in com.example.MyContractTest", "in com.example.MySimulationTest")
-                .contains("| mine vs. default |", "| put1 | failures | 0 | 0 |");
-        assertThat(project.resolve("target/plugins/mine").toFile().list())
-                .containsExactlyInAnyOrder("mine.jar", "pcollections.jar");
+                "-Dcompare.options=" + options);
     }
 
     private static String command(String point) {

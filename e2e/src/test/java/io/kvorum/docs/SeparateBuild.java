@@ -109,6 +109,11 @@ final class SeparateBuild {
 
     /** Runs it; gives what it has printed. */
     String run(Path project, String... goals) throws IOException, InterruptedException {
+        return run(0, project, goals);
+    }
+
+    /** The same for a build that must end with this exit status. */
+    String run(int status, Path project, String... goals) throws IOException, InterruptedException {
         Path settings = directory.resolve("settings.xml");
         Files.writeString(settings, """
             <settings>
@@ -145,7 +150,7 @@ final class SeparateBuild {
             process.destroyForcibly();
         }
         String output = Files.readString(log);
-        assertThat(process.exitValue()).as(output).isZero();
+        assertThat(process.exitValue()).as(output).isEqualTo(status);
         return output;
     }
 }

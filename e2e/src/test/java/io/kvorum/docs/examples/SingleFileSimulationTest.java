@@ -7,24 +7,27 @@ import io.kvorum.simulation.DefaultParts;
 import io.kvorum.simulation.SingleMemberRun;
 import io.kvorum.simulation.node.AtCrash;
 import io.kvorum.simulation.node.Parts;
+import io.kvorum.tck.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SingleFileSimulationTest {
-    @Test
-    void aMemberSurvivesCrashes(@TempDir Path directory) {
+    @TestFactory
+    Stream<DynamicTest> aMemberSurvivesCrashes(@TempDir Path directory) {
         Parts parts =
                 DefaultParts.raft().withRealWal(new SingleFilePlugin.Factory(), Map.of(), directory, AtCrash.KILLED);
-        for (long seed = 1; seed <= Long.getLong("seeds", 3); seed++) {
+        return Seeds.tests(seed -> {
             assertThat(new SingleMemberRun(seed, parts)
                             .withRandomCrashes(Duration.ofSeconds(10))
                             .violations())
                     .as("violations with seed %d", seed)
                     .isEmpty();
-        }
+        });
     }
 }
 // endregion

@@ -39,9 +39,9 @@ record Report(String subject, Map<Check, Section> sections, Map<String, String> 
     }
 
     private String names(Outcome outcome) {
-        return sections.keySet().stream()
-                .filter(check -> sections.get(check).outcome() == outcome)
-                .map(Check::name)
+        return sections.entrySet().stream()
+                .filter(entry -> entry.getValue().outcome() == outcome)
+                .map(entry -> entry.getKey().name())
                 .collect(Collectors.joining(", "));
     }
 

@@ -28,6 +28,11 @@ final class WrongClientTransport implements ClientTransport {
     }
 
     @Override
+    public Encryption encryption(String url) {
+        return right.encryption(url);
+    }
+
+    @Override
     public void bind() {
         try {
             right.bind();

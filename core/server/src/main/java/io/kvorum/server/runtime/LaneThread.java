@@ -71,8 +71,10 @@ final class LaneThread {
 
     private void loop() {
         while (!own.isAbandoned()) {
+            // Read first, or a task that is accepted just before the close could be missed.
+            boolean closed = own.isClosed();
             if (!runOwn() && !runGuests()) {
-                if (own.isClosed()) {
+                if (closed) {
                     return;
                 }
                 park();

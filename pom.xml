@@ -71,6 +71,7 @@
     <module>testkit/archetypes</module>
 
     <module>simulation</module>
+    <module>races</module>
     <module>e2e</module>
     <module>benchmarks</module>
   </modules>
@@ -182,6 +183,8 @@
     <japicmp.version>0.27.0</japicmp.version>
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <lincheck.version>3.7</lincheck.version>
+    <lincheck-kotlin.version>2.2.0</lincheck-kotlin.version>
     <jedis.version>8.0.2</jedis.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jetcd-test.version>0.8.6</jetcd-test.version>
@@ -793,6 +796,11 @@
         <groupId>io.opentelemetry.proto</groupId>
         <artifactId>opentelemetry-proto</artifactId>
         <version>${opentelemetry-proto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck</artifactId>
+        <version>${lincheck.version}</version>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>

@@ -5,6 +5,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.engine.async.Completions;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.auth.Authenticator;
 import io.kvorum.spi.auth.Credential;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,8 +127,7 @@ final class AuthenticatorChain {
 
     /** Omits the message of an unexpected exception, because it can quote the credential. */
     private static String describe(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Completions.unwrap(failure);
         return cause instanceof ComponentException
                 ? cause.getMessage()
                 : cause.getClass().getName() + " at "

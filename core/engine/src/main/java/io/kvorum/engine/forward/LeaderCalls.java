@@ -2,6 +2,7 @@ package io.kvorum.engine.forward;
 
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.engine.async.Completions;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -14,7 +15,6 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.command.CallAnswer;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -140,7 +140,7 @@ public final class LeaderCalls {
 
         private void end(Bytes answered, Throwable failure) {
             if (failure != null) {
-                boolean handledPerhaps = cause(failure) instanceof PeerCallException call
+                boolean handledPerhaps = Completions.unwrap(failure) instanceof PeerCallException call
                         && call.outcome() == PeerCallException.Outcome.UNKNOWN;
                 if (handledPerhaps && !rules.repeatable()) {
                     fail(new KvorumException(ErrorCode.TIMEOUT));
@@ -180,9 +180,5 @@ public final class LeaderCalls {
                 || error.is(ErrorCode.LEADER_CHANGED)
                 || error.is(ErrorCode.NOT_PRIMARY_LESSOR)
                 || error.is(ErrorCode.TIMEOUT_WAITING_FOR_APPLIED_INDEX);
-    }
-
-    private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

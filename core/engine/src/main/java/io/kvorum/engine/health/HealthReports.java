@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.StringValue;
 import io.kvorum.api.Reply;
 import io.kvorum.api.kvorumpb.ClusterHealthResponse;
+import io.kvorum.engine.async.Completions;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
@@ -15,7 +16,6 @@ import io.kvorum.spi.peer.PeerTarget;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -50,7 +50,7 @@ public record HealthReports(HealthObserver observer, PeerChannel channel) implem
 
     /** A leader of an older release runs, but does not have this channel. */
     private static boolean isRefusal(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Completions.unwrap(failure);
         return cause instanceof PeerCallException call && call.outcome() == PeerCallException.Outcome.REFUSED;
     }
 

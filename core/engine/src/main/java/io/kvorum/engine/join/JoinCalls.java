@@ -1,5 +1,6 @@
 package io.kvorum.engine.join;
 
+import io.kvorum.engine.async.Completions;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerTarget;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** Sends one message to several peer URLs at once. Confined to the lane. */
@@ -47,8 +47,7 @@ record JoinCalls(NodeRuntime runtime, Lane lane, PeerChannel channel) {
     }
 
     private static String describe(Throwable failure) {
-        Throwable cause = failure.getCause();
-        Throwable actual = failure instanceof CompletionException && cause != null ? cause : failure;
+        Throwable actual = Completions.unwrap(failure);
         return String.valueOf(actual.getMessage()).replaceAll("\\s+", " ");
     }
 }

@@ -6,6 +6,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.api.etcdserverpb.MoveLeaderResponse;
+import io.kvorum.engine.async.Completions;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.spi.MemberId;
@@ -18,7 +19,6 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.cluster.ClusterState;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Hands leadership to a named member (R317). Any thread. */
@@ -95,8 +95,7 @@ public final class LeaderTransfer {
 
     /** An attempt that was given up is to the caller what a late one is: somebody else may or may not lead soon. */
     private static ErrorCode codeOf(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Completions.unwrap(failure);
         boolean ledNoMore =
                 cause instanceof ConsensusException refused && refused.failure() instanceof ProposalFailure.NotLeader;
         return ledNoMore ? ErrorCode.NOT_LEADER : ErrorCode.LEADER_TRANSFER_TIMEOUT;

@@ -1,6 +1,7 @@
 package io.kvorum.engine.snapshot;
 
 import com.google.protobuf.StringValue;
+import io.kvorum.engine.async.Completions;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerCallException;
@@ -13,7 +14,6 @@ import io.kvorum.spi.storage.StorageImages;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -37,7 +37,7 @@ record ImageFormats(StorageImages images, PeerChannel channel, NodeRuntime runti
     /** A restarted member often answers a heartbeat, and so gets a snapshot, before the connection for calls is up again. */
     private void ask(MemberId member, int attempts, CompletableFuture<Boolean> shared) {
         channel.call(new PeerTarget.Known(member), Bytes.EMPTY, TIMEOUT).whenComplete((response, failure) -> {
-            if (attempts > 1 && isUnreachable(failure)) {
+            if (failure != null && attempts > 1 && isUnreachable(failure)) {
                 runtime.schedule(lane, RETRY_DELAY, () -> ask(member, attempts - 1, shared));
             } else {
                 shared.complete(failure == null && response.equals(own()));
@@ -46,7 +46,7 @@ record ImageFormats(StorageImages images, PeerChannel channel, NodeRuntime runti
     }
 
     private static boolean isUnreachable(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Completions.unwrap(failure);
         return cause instanceof PeerCallException call && call.outcome() == PeerCallException.Outcome.UNREACHABLE;
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a program of the module {@code benchmarks} in its own JVM, as the scripts there do. */
 public final class BenchmarkTool {
-    private static final int LIMIT_SECONDS = 600;
+    private static final int LIMIT_SECONDS = 300;
 
     private BenchmarkTool() {}
 

@@ -40,7 +40,7 @@ final class LogBootstrap {
                     + " is missing, but this member has run before. " + LogDirectory.REMEDY);
         }
         if (fresh && entries.isEmpty() && applied.index() > 0) {
-            // The state was restored from a backup, as on every founding member
+            // Every founding member has restored its state from the same backup
             directory.noteSnapshot(applied.index(), Optional.empty());
         }
         requireContinuation(entries);

@@ -165,7 +165,7 @@ final class RatisMember {
     private void run(AppliedState base, Optional<Configuration> founders, Membership members) {
         boolean alone = members.voters().equals(List.of(self));
         RatisNode started = startRatis(base, founders, alone ? StartRole.ONLY_VOTER : StartRole.MEMBER);
-        // Ratis reads its role from the log, so it is known only now
+        // Ratis reads its role from the log, so the role is known only after the start
         if (started.info().isListener()) {
             started.close();
             started = startRatis(base, founders, StartRole.LISTENER);

@@ -281,7 +281,10 @@ final class RatisNode implements AutoCloseable {
         log().purge(Indexes.toRatis(index));
     }
 
-    /** Shuts Ratis down, which first forwards the committed entries. The wait is bounded: Ratis would wait a day for a stuck thread. */
+    /**
+     * Shuts Ratis down, which first passes the committed entries to the state machine. The wait is bounded: Ratis would
+     * wait a day for a stuck thread.
+     */
     @Override
     public void close() {
         Thread closing = new Thread(() -> closeQuietly(server), "ratis-close");

@@ -31,7 +31,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
  * starts after it. Each start of Ratis gets a new instance.
  */
 final class RatisStateMachine extends BaseStateMachine {
-    /** Callbacks for events other than entries. */
+    /** Callbacks to {@link RatisMember}. Committed entries go to the {@link ApplyQueue} instead. */
     interface Events {
         /** Ratis is about to append a command in the current term; an exception keeps it out of the log. */
         void beforeAppend(TransactionContext command) throws IOException;

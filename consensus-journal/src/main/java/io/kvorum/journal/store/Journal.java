@@ -8,16 +8,17 @@ import java.util.OptionalLong;
 /**
  * A log that is stored outside of all members, and the record of which member leads.
  *
- * <p>Each call is atomic and linearizable, so it must never be served by a database replica. Calls that change something name the epoch of
- * their leader, and change nothing if the journal has a higher one: the journal fences a deposed leader, without relying on clocks.
+ * <p>Each call is atomic and linearizable, so it must never be served by a database replica. Calls that change the log
+ * or complete a snapshot name the epoch of their leader, and change nothing if the journal has a higher one: the
+ * journal fences a deposed leader, without relying on clocks.
  *
  * <p>Calls block and come from one thread at a time; a member opens two journals, one of them for snapshots. All calls throw
  * {@link JournalUnavailableException} on a timeout. The call may then still take effect, now or later, and other members may see its
  * effect before it is durable. It is retried until it succeeds or the epoch has been raised.
  *
- * <p>The default methods let an implementation without fencing tokens run. It is then not protected against two processes with the same
- * member id, and lost entries are detected only by index and epoch. It also does not support members that are replicas.
- * New implementations override all of them.
+ * <p>The default methods let an implementation without fencing tokens run. Such an implementation is not protected
+ * against two processes with the same member id, and lost entries are detected only by index and epoch. It also does
+ * not support members that are replicas. New implementations override all default methods.
  */
 public interface Journal extends AutoCloseable {
     /**

@@ -41,7 +41,7 @@ public record DirectoryKeys(Map<Path, String> keys) {
         }
     }
 
-    /** An I/O error proves nothing; the log or the storage reports a failing disk. */
+    /** False after an I/O error, which proves nothing; the log or the storage reports a failing disk. */
     public boolean haveChanged() {
         try {
             for (Map.Entry<Path, String> known : keys.entrySet()) {

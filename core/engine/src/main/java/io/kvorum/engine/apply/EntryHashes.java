@@ -20,8 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Hashes the replicated rows as they are after a requested entry. The state machine ends its batch at that entry, so members hash the same
- * state even if they batch entries differently. Apply lane; the hash is computed on a read lane.
+ * Hashes the replicated rows, except the key history, as they are after a requested entry. The state machine ends its
+ * batch at that entry, so members hash the same state even if they batch entries differently. Apply lane; the hash is
+ * computed on a read lane.
  *
  * <p>Bound: {@value #WAITING_MAX} requests for entries that are not applied yet; beyond that, the oldest request fails.
  */

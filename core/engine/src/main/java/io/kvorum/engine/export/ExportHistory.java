@@ -35,7 +35,8 @@ final class ExportHistory {
 
     /** Appends the next entry, and returns its size. */
     long append(ExportPosition position, CommittedEntry entry, List<Change> changes, long nanoseconds) {
-        // Without the cap, deleting a large prefix would cause a gap at the moment when a backup matters most.
+        // Without the cap, one entry that deletes many keys would overflow the history and cause a gap, at the moment
+        // when a backup matters most.
         long counted = Math.min(RetainedEntry.estimateBytes(entry, changes), bytesMax / 4);
         entries.add(new RetainedEntry(position, entry, changes, counted, nanoseconds));
         bytes += counted;

@@ -49,7 +49,10 @@ public final class Applicant {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
-    /** A contact URL may name all members, and each call reaches one of them. This many rounds must find no cluster before founding. */
+    /**
+     * A contact URL may resolve to several members, and each call reaches only one of them. This many rounds must find
+     * no cluster before founding.
+     */
     private static final int ROUNDS_BEFORE_FOUNDING = 12;
 
     /** The data directory that the application describes. Both methods may block. */
@@ -221,7 +224,7 @@ public final class Applicant {
     }
 
     private void request(long clusterId) {
-        // A member that still has a directory never joins, so that a removal by an operator lasts.
+        // A process with data of an existing cluster never asks to join, so that a removal by an operator lasts.
         Request unsigned = new Request(
                 clusterId,
                 application.name(),

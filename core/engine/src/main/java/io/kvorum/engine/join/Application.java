@@ -11,7 +11,7 @@ import java.util.TreeSet;
  *
  * @param peerUrls the applicant's own peer URLs
  * @param founders empty if the settings do not list the applicant among the founders
- * @param contactUrls where to look for a running cluster besides the founders' URLs; may include its own
+ * @param contactUrls where to look for a running cluster besides the founders' URLs; may include the applicant's own
  * @param autoRejoin whether it may replace the member that has its peer URLs
  * @param join whether it may join with a new address
  * @param existing whether the operator says that the cluster exists. It then never founds one, and takes the ID of an unstarted member

@@ -28,7 +28,7 @@ public sealed interface LocalData {
                         .findFirst();
     }
 
-    /** Whether the directory has held a member of a cluster that has run. */
+    /** Whether the directory has held a member of a cluster that has run. Also true for {@link ToBeRestored}. */
     default boolean isOfExistingCluster() {
         return !(this instanceof Empty || this instanceof Agreed);
     }
@@ -39,7 +39,10 @@ public sealed interface LocalData {
     /** The member has agreed to found its cluster, and has not voted or acknowledged anything yet. */
     record Agreed() implements LocalData {}
 
-    /** A snapshot is about to be restored. That is safe only if the founder has never run, so the applicant just checks this. */
+    /**
+     * A snapshot is about to be restored. That is safe only if the founder has never run, so the applicant checks that
+     * and nothing else.
+     */
     record ToBeRestored() implements LocalData {}
 
     /** The member was admitted and has a log, but needs the member list again because its first start was interrupted. */

@@ -1,6 +1,7 @@
 /**
- * Automatic replacement and joining of members. The {@link io.kvorum.engine.join.Applicant} runs in a process without usable data;
- * {@link io.kvorum.engine.join.Joins} runs in every member and acts on the leader.
+ * Automatic replacement and joining of members. The {@link io.kvorum.engine.join.Applicant} runs in a process without
+ * usable data; {@link io.kvorum.engine.join.Joins} runs in every member, and handles requests while that member is the
+ * leader.
  *
  * <ol>
  *   <li>The applicant sends a request with a random token. A new address must be authorised.

@@ -12,7 +12,8 @@ public interface Admission {
     /**
      * Builds the application for membership from the settings, for a process without data.
      *
-     * @param hasRun whether the directory has held a member, which may have moved since {@code --initial-cluster} was written
+     * @param hasRun whether the directory has held a member, whose peer URLs may have changed since
+     *     {@code --initial-cluster} was written
      */
     Application application(boolean hasRun);
 

@@ -226,8 +226,9 @@ public final class LifeCycle {
     }
 
     /**
-     * The only data that may take a running member's place is that of a member that it has replaced. Any other means that all founders
-     * started before their volumes were mounted: switching would drop acknowledged writes, and mix two logs under the same IDs.
+     * A running member's directory may be replaced only by that of a member that its cluster has removed. Any other
+     * data means that all founders started before their volumes were mounted: switching would drop acknowledged writes,
+     * and mix two logs under the same IDs.
      */
     private void refuseSecondCluster(Inspection before, Inspection now, Stop stop) {
         Optional<Identity> other = now.identity()

@@ -12,8 +12,8 @@ import org.slf4j.spi.LoggingEventAware;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Starts a log event that has key-value pairs. Most log patterns, including Spring Boot's, do not print such pairs, so inside an application
- * they are also appended to the message.
+ * Starts a log event that has key-value pairs. Most log patterns, including Spring Boot's, do not print such pairs, so
+ * in an embedded server they are also appended to the message.
  */
 public final class LogFields {
     /** Static, because the logging backend belongs to the whole process. */

@@ -133,8 +133,8 @@ final class CommittedLog {
     }
 
     /**
-     * A replica connects to peers only while it is in the member list: it catches up from the journal alone, and most members of earlier
-     * memberships no longer exist. Any thread.
+     * A replica takes its peers only from a membership that lists it: it catches up from the journal alone, and most
+     * members of earlier memberships no longer exist. Any thread.
      */
     void setPeers(Membership members) {
         MemberId self = context.memberId();

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Delivers entries, leader changes and snapshots to the state machine, in order and on its lane, and periodically asks it to flush. The
- * journal lane adds entries only while {@link #hasRoom} is true.
+ * Delivers entries, leader changes and snapshots to the state machine, in order and on its lane, and periodically asks
+ * it to flush. The journal lane starts to read entries or to append proposals only while {@link #hasRoom} is true.
  */
 final class EntryDelivery {
     private static final long WAITING_BYTES_MAX = 32 << 20;

@@ -34,8 +34,8 @@ final class FollowerRole {
     private final PendingReads reads;
     private final Peers peers;
     /**
-     * Entries up to this index survive a failover to a synchronous standby. Applying an entry acknowledges it, so a later batch is applied
-     * only if it has a successor, which also proves that it is durable.
+     * Entries up to this index survive a failover to a synchronous standby. Applying an entry acknowledges it, so a
+     * batch beyond this index is applied only if another batch follows it, which proves that it is durable too.
      */
     private final AtomicLong durable = new AtomicLong();
 
@@ -74,7 +74,7 @@ final class FollowerRole {
     /**
      * Handles another member's announcement of new entries. Any thread.
      *
-     * @return whether they were not announced before
+     * @return whether it goes beyond the other announcements since the last poll
      */
     boolean onAppended(PeerMessage.Appended message) {
         if (message.durable()) {

@@ -47,7 +47,8 @@ final class History {
         if (!isLost(saved, journal, head)) {
             return new History(store, current, saved);
         }
-        // The state is kept only if it provably has no lost entry. The epoch is no proof: it may have been used twice
+        // The state is kept only if it provably has no lost entry. Only the token of the saved epoch is
+        // known, and an epoch alone is no proof: it may have been used twice
         if (applied.index() > 0 && !sameEpoch) {
             throw mustReload(saved, head);
         }

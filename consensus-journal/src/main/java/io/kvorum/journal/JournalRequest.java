@@ -7,7 +7,7 @@ import java.util.function.Function;
 /**
  * One call to the journal, and the handler of its response.
  *
- * @param call on a timeout, it is retried unchanged or dropped
+ * @param call the call to the journal; after a timeout, it is either retried unchanged or dropped
  * @param next handles the response, and returns the request that follows immediately, if any
  * @param campaign whether it is an election, which an older {@link Incarnation} must not start
  */

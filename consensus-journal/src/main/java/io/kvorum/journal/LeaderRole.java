@@ -101,7 +101,8 @@ final class LeaderRole {
             }
             pending = replicas.takeChange().map(members -> PendingBatch.change(self, members, log, epoch, token));
             if (pending.isEmpty() && delivery.hasRoom()) {
-                // Only the leader proposes membership changes, so each refused proposal is this member's own
+                // Only the leader proposes membership changes, so a refused change is this member's own. The sender of
+                // a forwarded command from an earlier epoch learns the outcome from the journal
                 pending = PendingBatch.next(
                         proposals,
                         log,

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a replica registered in the journal, so that the leader {@linkplain ReplicaList lists} it. Joining therefore takes write access
- * to the journal, and no request on the peer port. Does nothing for a static member. Journal lane only, except for {@link #leave}.
+ * Keeps a replica registered in the journal, so that the leader {@linkplain ReplicaList lists} it. Joining therefore
+ * requires write access to the journal, and no request on the peer port. Does nothing for a static member. Journal lane
+ * only, except for {@link #leave}.
  */
 final class OwnRegistration {
     private static final Logger LOG = LoggerFactory.getLogger(OwnRegistration.class);

@@ -133,8 +133,9 @@ final class Peers implements PeerReceiver {
     }
 
     /**
-     * Only the first copy of a message may be refused: after the refusal of a duplicate, the sender would retry a command that the first
-     * copy has appended. So a member that is not the leader does not respond, and the sender learns the outcome from the journal.
+     * Only the first copy of a message may be refused: after the refusal of a duplicate, the sender would retry a
+     * command that the first copy has appended. A member that does not lead the epoch cannot recognize duplicates, so
+     * it does not respond, and the sender learns the outcome from the journal.
      */
     private void append(MemberId from, PeerMessage.Forward forward) {
         LeaderState now = state.get();

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * The leader's queue of proposals, and the failure callbacks of this member's own proposals. A callback is dropped when the proposal's
- * entry is read from the journal. Any thread.
+ * The leader's queue of proposals, and the failure callbacks of this member's own proposals. A callback is dropped when
+ * the proposal's entry is committed. Any thread.
  */
 final class Proposals {
     private static final int QUEUE_MAX = 8192;

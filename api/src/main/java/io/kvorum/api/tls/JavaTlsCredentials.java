@@ -9,7 +9,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /**
  * Credentials for a gRPC channel that uses the JDK's TLS implementation. gRPC prefers a native library that cannot
  * verify P-521 signatures, which etcd and Kvorum use for the certificates of {@code --auto-tls}. A transport that
- * provides gRPC channels supports these credentials; {@code Grpc.newChannelBuilder} finds it. Immutable.
+ * provides gRPC channels supports these credentials; {@code Grpc.newChannelBuilder} finds that transport. Immutable.
  */
 public final class JavaTlsCredentials extends ChannelCredentials {
     private final X509ExtendedTrustManager trustManager;

@@ -12,7 +12,7 @@ public record Section(String summary, boolean complete, List<Failure> failures, 
     /**
      * A fault of the plug-in.
      *
-     * @param message one sentence, which the verdict repeats
+     * @param message one sentence; the verdict repeats that of each check's first failure
      * @param details a log or a stack trace; may be empty
      * @param replayCommand the shell command that repeats the failing run
      */

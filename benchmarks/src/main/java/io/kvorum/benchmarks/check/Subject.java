@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
  * The servers of a report.
  *
  * @param baseline has the default plug-ins, and is used only to compare performance
- * @param candidates are judged; a generated project has one
+ * @param candidates the configurations under test; a generated project has one
  * @param commandLine turns options of the report into a shell command that runs it with them
  */
 public record Subject(ServerCommand baseline, List<ServerCommand> candidates, UnaryOperator<String> commandLine) {

@@ -8,7 +8,8 @@ public record Table(String title, List<String> headings, List<List<Cell>> rows) 
     /**
      * A cell of a table.
      *
-     * @param rounds the measured value of each round, for the JSON file; empty unless the text is a measurement
+     * @param rounds the measured value of each round, for the JSON file and the page's bars; empty unless the text is a
+     *     measurement
      */
     public record Cell(String text, List<Double> rounds) {
         public static Cell of(Object text) {

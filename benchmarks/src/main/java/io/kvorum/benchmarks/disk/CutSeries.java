@@ -10,9 +10,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Consecutive power cuts of one member, beginning with empty disks. Each recovery is also the start for the next cut.
+ * Consecutive power cuts of one member, beginning with empty disks. Each cut hits the process that recovered from the
+ * previous one.
  *
- * <p>The log has its own file system. On a shared one, its syncs would commit the journal, and with it the storage's unsynced renames.
+ * <p>The log has its own file system. On a shared one, the log's syncs would commit the file system's journal, and with
+ * it the storage's unsynced renames.
  */
 final class CutSeries implements AutoCloseable {
     /** What the member is doing when the power fails. */

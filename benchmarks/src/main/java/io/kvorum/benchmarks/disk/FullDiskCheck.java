@@ -17,7 +17,10 @@ public final class FullDiskCheck implements Check {
     private static final int DISK_MEBIBYTES = 512;
     /** Less than the 64 MiB below which a member raises NOSPACE. */
     private static final long LOW_BYTES = 48L << 20;
-    /** Twice as many padded writes as fit into that space. A consensus plug-in that does not use the log accepts them all. */
+    /**
+     * About twice as many padded writes as fit into {@link #LOW_BYTES}. A consensus plug-in that does not use the log
+     * accepts them all.
+     */
     private static final int LOG_WRITES_MAX = 200;
 
     @Override

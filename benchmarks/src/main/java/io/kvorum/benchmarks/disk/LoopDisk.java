@@ -8,8 +8,9 @@ import java.util.UUID;
 /**
  * A file system on a loop device that can lose power.
  *
- * <p>A shutdown applies to the file system that contains its target. Three independent guards protect the machine's own file systems: the
- * target is a randomly named file that exists only in the image; its device is verified first; and the mount point is on a private tmpfs.
+ * <p>The {@code shutdown} command of xfs_io stops the file system that contains its target file. Three independent
+ * guards protect the machine's own file systems: the target is a randomly named file that exists only in the image; its
+ * device is verified first; and the mount point is on a private tmpfs.
  */
 final class LoopDisk extends ScratchDisk {
     private final Path marker;

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the periodic tasks of a run, and keeps the first failure. */
 final class BackgroundTasks implements AutoCloseable {
-    /** Tasks block, so each of the four needs a thread. */
+    /** Tasks block, so each of {@link LoadRun}'s four tasks needs a thread. */
     private final ScheduledExecutorService executor = Executors.newScheduledThreadPool(4);
 
     private final CompletableFuture<Void> failure = new CompletableFuture<>();

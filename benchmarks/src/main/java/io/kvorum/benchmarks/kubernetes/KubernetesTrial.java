@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A short run of the Kubernetes workload, for the plug-in report. The servers' logs stay in the root of their command.
+ * A short run of the Kubernetes workload, for the plug-in report. The servers' logs are kept in the directory
+ * {@link ServerCommand#root}.
  *
  * @param compactionInterval in seconds; the updates last for three intervals
  */

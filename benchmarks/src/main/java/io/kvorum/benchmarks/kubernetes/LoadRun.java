@@ -111,7 +111,7 @@ final class LoadRun {
         required.add(new CompletableFuture<Void>()
                 .completeOnTimeout(null, (long) (scenario.seconds * 1e3), TimeUnit.MILLISECONDS));
         if (scenario.lists != Scenario.Lists.NONE) {
-            // A list takes longer than this, so each follows the previous one at once.
+            // A list takes longer than this period, so each follows the previous one at once.
             required.add(tasks.every(0.1, 0, lister::list));
         }
         if (scenario.scanInterval > 0) {

@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to the store under test, and the blocking calls that need no tuning. Thread-safe. */
+/** The connections to the store under test, and the blocking calls that set up and maintain a run. Thread-safe. */
 final class StoreClient implements AutoCloseable {
-    /** Each has its own connection, so that a list does not delay the writes in the client. */
+    /** Each kind of traffic has its own connection, so that a list does not delay the writes in the client. */
     enum Connection {
         PODS,
         LEASES,

@@ -32,7 +32,7 @@ public final class PerformanceCheck implements Check {
     private static final Duration DEFAULT_TIME = Duration.ofMinutes(8);
     private static final int KEYS_MAX = 50_000_000;
 
-    /** A replay may take as long as YCSB's workloads. */
+    /** A replay may take as long as YCSB's six workloads together. */
     private static final int REPLAY_PERIODS = 6;
 
     @Option(names = "--rounds", description = "Rounds of measurements. Default: 3, or as many as fit into 8 minutes.")

@@ -95,7 +95,7 @@ public final class ReplicatedState {
      * Loads the state for a standalone program such as an offline tool; blocks on disk I/O.
      *
      * @param storage opened with {@link #keyspaces()}; the caller closes it
-     * @throws NewerDataException if a later release has written it
+     * @throws NewerDataException if the storage holds rows of a later data version
      */
     public static ReplicatedState open(StorageBackend storage) {
         return new ReplicatedState(marked(storage, List.of()), StateContext.alone());

@@ -36,7 +36,7 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
         this.acceptsDamage = acceptsDamage;
     }
 
-    /** Opens and locks the directory once. Blocks. */
+    /** Opens and locks the directory; the caller closes it. Blocks. */
     public static DataDirectory open(Configuration configuration, boolean damaged) {
         Optional<Path> log = Optional.of(configuration.get(MemberSettings.WAL_DIR))
                 .filter(text -> !text.isEmpty())
@@ -104,7 +104,7 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
 
     @Override
     public synchronized void record(long clusterId, MemberId id) {
-        // The next inspection finds the other directory.
+        // If the directory has been replaced, the next inspection opens the new one.
         if (!isReplaced()) {
             Birth.record(configuration, current(), clusterId, id);
             damage = Optional.empty();

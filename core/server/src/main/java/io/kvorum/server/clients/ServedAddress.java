@@ -35,7 +35,7 @@ public record ServedAddress(String url, String traffic, Encryption encryption) {
         return new ServedAddress(url, spoken.sorted().collect(Collectors.joining("+")), encryption);
     }
 
-    /** A transport is named after its protocol, except for the second implementation of gRPC. */
+    /** A transport is named after its protocol, except for {@code grpc-direct}, which also implements gRPC. */
     static String protocolOf(String transport) {
         return transport.equals("grpc-direct") ? "grpc" : transport;
     }

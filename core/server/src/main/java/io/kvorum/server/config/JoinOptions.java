@@ -26,7 +26,7 @@ import java.util.Optional;
 /** Validates and interprets the {@link JoinSettings}. */
 public record JoinOptions(Config values, ChosenParts parts) {
 
-    /** An eavesdropper can test guesses against a signature. */
+    /** A short secret is unsafe, because an eavesdropper can test guesses against a signature made with it. */
     private static final int SECRET_LENGTH_MIN = 16;
 
     private static final int SECRET_FILE_BYTES_MAX = 4096;

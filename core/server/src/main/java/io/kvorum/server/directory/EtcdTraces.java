@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Distinguishes an etcd data directory from Kvorum's, and creates what etcd tooling checks to detect an existing member: the directories
- * {@code wal} and {@code snap}, and the file {@code snap/db}.
+ * Distinguishes an etcd data directory from Kvorum's, and creates {@code snap/db}. To detect an existing member, etcd
+ * tooling checks for that file and for the directories {@code wal} and {@code snap}.
  */
 final class EtcdTraces {
     /** Not a database, so that an etcd that is started here by mistake refuses it before it writes anything. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * later ones which entries are still at the top level: an entry that cannot be moved stays there permanently.
  */
 final class FormerLayout {
-    /** In the order in which they are moved; the first two must not be missing when the member starts. */
+    /** In the order in which they are moved. */
     private static final List<String> ENTRIES = List.of("storage", "wal", "consensus", "snapshot", "warm-up");
 
     /** These hold no required data, so they are often empty. Any other entry may be empty because its disk is not mounted. */

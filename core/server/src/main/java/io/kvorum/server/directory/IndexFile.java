@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** A checkpoint of the key index in a file. The next checkpoint is written to a draft file in the same directory. */
+/**
+ * A file with a checkpoint of the key index, or of the exporters' positions. The next checkpoint is written to a draft
+ * file in the same directory.
+ */
 final class IndexFile implements CheckpointFile {
     /** The file is synced in pieces of this size, so that a sync of the log never waits for the whole file. */
     private static final int PIECE_BYTES = 4 << 20;

@@ -83,7 +83,7 @@ record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere) {
         OwnerOnly.createDirectories(member);
         OwnerOnly.syncDirectory(target);
         OwnerOnly.syncDirectory(root);
-        // Moved first, because the next start needs the identity file to find all of these directories.
+        // Moved before the identity file, which the next start needs to find all of these directories.
         for (Path directory : elsewhere) {
             hide(dataIn(directory), directory, name);
         }

@@ -53,7 +53,7 @@ final class InterceptedCall {
         try {
             service.run();
         } catch (RuntimeException failure) {
-            // Otherwise it would be blamed on the last interceptor, and the client would get no response.
+            // If it propagated, the last interceptor would be blamed, and the client would get no response.
             refusal.accept(serviceFailed(failure));
         }
     }
@@ -72,7 +72,7 @@ final class InterceptedCall {
         addListener(ignored -> registration.remove());
     }
 
-    /** Runs the listeners. Only the first end counts. */
+    /** Runs the listeners. Later calls have no effect. */
     void end(Outcome result) {
         synchronized (this) {
             if (outcome != null) {
@@ -158,7 +158,7 @@ final class InterceptedCall {
                 try {
                     listener.accept(result);
                 } catch (Exception | LinkageError | AssertionError | StackOverflowError failure) {
-                    log(failure); // On the apply lane, it would stop the member.
+                    log(failure); // If rethrown on the apply lane, it would stop the member.
                 }
             });
         }

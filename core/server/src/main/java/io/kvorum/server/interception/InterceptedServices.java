@@ -60,7 +60,10 @@ final class InterceptedServices {
         });
     }
 
-    /** By signature, because names differ: {@code LeaseGrant} is {@code grant}, and {@code Watch} is {@code open}. */
+    /**
+     * Matches by signature, because names differ: {@code LeaseGrant} is {@code grant}, and {@code Watch} is
+     * {@code open}.
+     */
     private static Method methodOf(Rpc<?, ?, ?> rpc) {
         Class<?>[] parameters = rpc.call() instanceof Rpc.BothWays
                 ? new Class<?>[] {RequestContext.class, Sink.class}

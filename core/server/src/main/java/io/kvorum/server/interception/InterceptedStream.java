@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bidirectional stream whose opening and requests pass the interceptors one at a time, in order.
  *
- * <p>While an interceptor has not decided, the stream has no demand. Requests that arrive regardless wait, charged to the call's
- * memory. Decisions come from any thread, so all state changes run through {@link #serially}.
+ * <p>While an interceptor has not decided, the stream has no demand. Requests that arrive anyway are queued and charged
+ * to the call's memory. Decisions come from any thread, so all state changes run through {@link #serially}.
  */
 class InterceptedStream<Q extends Message, A> implements ClientStream<Q> {
     /** Estimated heap of a waiting request, besides its serialized size. */

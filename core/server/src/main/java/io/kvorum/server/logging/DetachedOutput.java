@@ -10,9 +10,10 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes log lines on a thread of its own, so that a pipe that is not read, or a hanging disk, cannot block the member. A caller waits
- * briefly for its line, which keeps the log complete at a crash. After one such wait has timed out, callers do not wait for a while, and
- * lines beyond {@value #BYTES_MAX} bytes are dropped. Each {@code write} is one line.
+ * Writes log lines on a thread of its own, so that a pipe that is not read, or a hanging disk, cannot block the member.
+ * A caller waits briefly for its line, which keeps the log complete at a crash. After one such wait has timed out,
+ * waiting is suspended for a while. Lines are dropped while the queue holds {@value #BYTES_MAX} bytes or more. Each
+ * {@code write} is one line.
  */
 final class DetachedOutput extends OutputStream {
     static final int BYTES_MAX = 1 << 20;

@@ -7,8 +7,9 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import java.time.Duration;
 
 /**
- * Halts a member whose data directory is no longer at its path. It would keep writing to open files that the next start cannot find, and
- * create new files among another volume's data. Also measures the data that was set aside.
+ * Halts a member whose data directory is no longer at its path. Otherwise the member would keep writing to open files
+ * that the next start cannot find, and create new files among another volume's data. Also measures the data that was
+ * set aside.
  */
 public final class DirectoryWatch {
 

@@ -29,7 +29,7 @@ public final class Misfit {
      * An error message that names the plug-in or server library that caused a failure.
      *
      * @param parts the plug-ins of the failed server
-     * @return empty if it is not a linkage failure
+     * @return empty if it is not a linkage failure, or if no plug-in, library or missing class explains it
      */
     public static Optional<String> sentence(Throwable failure, Collection<Part> parts) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -30,7 +30,7 @@ public final class OldGeneration {
     /** Longer than the warm-up, so that the collection frees its memory too. */
     private static final int IDLE_INTERVALS = 12;
 
-    /** Light load and a long warm-up count as idle, but enlarge the heap again. */
+    /** The collection repeats, because light load and a long warm-up count as idle but enlarge the heap again. */
     private static final int REPEAT_INTERVALS = 120;
 
     /** Above this size, shrinking the heap of an idle member is not worth the pause. */

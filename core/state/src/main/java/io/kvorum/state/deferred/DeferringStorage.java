@@ -24,9 +24,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Withholds batches from a backend until the log has their entries. Delaying {@code flush} would not be enough, because a backend may
- * make a batch durable at any time (STO-2). Readers see the withheld rows at once. While nothing is withheld, every call goes straight to
- * the backend.
+ * Withholds batches from a backend until the log has their entries. Delaying {@code flush} would not be enough, because
+ * a backend may make a batch durable at any time (STO-2). Readers see the withheld rows at once. While nothing is
+ * withheld, reads and flushes go straight to the backend.
  *
  * <p>The backend's threading rules apply. Only the writer may call {@link #beginEntries} and {@link #onLogDurable}.
  */

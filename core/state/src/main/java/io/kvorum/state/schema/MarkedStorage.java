@@ -91,7 +91,10 @@ public final class MarkedStorage extends StorageDecorator {
         });
     }
 
-    /** Hides the sender's own rows from the reader, and returns a batch that replaces them with the mark for the other rows. */
+    /**
+     * Hides the sender's mark from the reader, and returns a batch that replaces it with a mark computed from the
+     * image's rows.
+     */
     private static WriteBatch replaceMark(SortedRows rows, Function<SortedRows, WriteBatch> reader, Newest newest) {
         List<Bytes> local = new ArrayList<>();
         WriteBatch batch = reader.apply(new FilteredRows(rows, row -> {

@@ -23,7 +23,7 @@ record LeafContent(
         int live,
         PackedRevisions revisions,
         RevisionChain @Nullable [] chains) {
-    // The first number of each older revision; a zero ends the chain.
+    // In a checkpoint, each older revision begins with one of these; a zero ends the chain.
     private static final int PUT = 1;
     private static final int DELETION = 2;
 

@@ -9,7 +9,7 @@ import java.io.IOException;
  * about 4 bytes here; plain numbers would take 28.
  *
  * <p>The layout of an instance never changes, so a reader that races with the writer may see wrong numbers but stays within the array.
- * The stamp of {@link IndexLeaf} tells it to read again.
+ * The stamp of {@link IndexLeaf} tells the reader to retry.
  */
 final class PackedRevisions {
     /** Widths grow in steps, so that a number that counts up causes few copies. */

@@ -6,9 +6,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the pages of a list. Each response counts all remaining keys (R29), which would make a list quadratic. The count at a revision
- * never changes, so it is derived from that of an earlier page by subtracting the keys in between. The pages in between may have been
- * served by other members. Any thread.
+ * Selects the pages of a list, which is a range that a client reads in several requests. Each response counts all
+ * remaining keys (R29), so reading all pages would take quadratic time. The count at a revision never changes, so it is
+ * derived from that of an earlier page by subtracting the keys in between. The pages in between may have been served by
+ * other members. Any thread.
  */
 public final class PagedSelections {
     /** Lists in progress that are remembered; the least recently continued one is dropped. */
@@ -39,7 +40,7 @@ public final class PagedSelections {
      * Selects in ascending order at a published revision. The caller must check afterwards that the revision is still readable; if it
      * is not, it never will be again, so a wrong count that was remembered is never returned to a client.
      *
-     * @param epoch the reader's epoch
+     * @param epoch the reader's epoch, which changes when a snapshot replaces the rows
      */
     public Selection select(KeyInterval page, long revision, long limit, long epoch) {
         Count earlier = takeNearest(page, revision, epoch);

@@ -11,9 +11,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Detects certificates that Java's TLS and etcd accept, but that the native library rejects or cannot use. A peer's certificate is known
- * only during the handshake, which is too late for that connection. The initial choice is therefore based on the local credentials, because
- * the certificates of a cluster are usually alike, and the outcome of a handshake can change the choice for later connections.
+ * Detects certificates that Java's TLS and etcd accept, but that the native library rejects or cannot use. A peer's
+ * certificate is known only during the handshake, which is too late for that connection. The initial choice between the
+ * two TLS implementations is therefore based on the local credentials, because the certificates of a cluster are
+ * usually alike, and the outcome of a handshake can change the choice for later connections.
  */
 final class NativeLimits {
     private static final int CURVE_BITS_MAX = 384;
@@ -42,7 +43,7 @@ final class NativeLimits {
                 || usage != null && !usage[DIGITAL_SIGNATURE];
     }
 
-    /** Whether the peer presented such a certificate, and it was accepted. */
+    /** Whether the peer's certificate was accepted, and exceeds the limits of the native library. */
     static boolean exceededByPeer(SSLSession session) {
         try {
             return session.getPeerCertificates()[0] instanceof X509Certificate shown && exceededBy(shown);

@@ -14,14 +14,16 @@ record Retention(Duration maxAge, long maxBytes) {
     /**
      * Objects that expire together.
      *
-     * @param objects in the order of deletion
      * @param records the timeline's marker and ancestry, if all of it expires
      * @param successor the base snapshot that must be read back before anything is deleted
      * @param endMilliseconds the latest time that only these objects can restore
      */
     record Expiry(List<ArchiveObject> objects, List<String> records, ArchiveObject successor, long endMilliseconds) {}
 
-    /** @param keeper the writer's timeline, whose newest base snapshot and log never expire; it contains every successor */
+    /**
+     * @param keeper the writer's timeline, whose newest base snapshot and log never expire. Every
+     *     {@link Expiry#successor} is in this timeline
+     */
     List<Expiry> expired(Catalogue catalogue, Inventory keeper, long nowMilliseconds) {
         if (!keeper.isRecoverable()) {
             return List.of();

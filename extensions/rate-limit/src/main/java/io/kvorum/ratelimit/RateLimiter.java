@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class RateLimiter implements Interceptor {
     private static final ByteString HEALTH_CHECK_KEY = ByteString.copyFrom(new byte[1]);
 
-    /** Generated lease IDs have at least 12 digits. Shorter numbers are common in ordinary keys. */
+    /** Almost all generated lease IDs have at least 12 hex digits. Shorter numbers are common in ordinary keys. */
     private static final Pattern LEASE_SUFFIX = Pattern.compile("/-?[1-9a-f][0-9a-f]{11,15}\\z");
 
     private static final int LEASE_SUFFIX_BYTES_MAX = 18;

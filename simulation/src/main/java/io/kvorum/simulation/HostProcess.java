@@ -23,7 +23,10 @@ import java.util.function.UnaryOperator;
 
 /** A server process on a {@link Host}. It runs the real {@link LifeCycle}, and ends when its member crashes. */
 final class HostProcess implements Admission, MemberRunner {
-    /** The simulated transport drops a removed member's messages, whereas a real one notifies the sender. This delay models that. */
+    /**
+     * The simulated transport drops a removed member's messages, whereas a real one notifies the sender. This delay
+     * models the notification.
+     */
     private static final Duration REMOVAL_NOTICE_DELAY = Duration.ofSeconds(2);
 
     private static final Duration RESTART_DELAY = Duration.ofMillis(500);
@@ -71,7 +74,7 @@ final class HostProcess implements Admission, MemberRunner {
         });
     }
 
-    /** A member whose removal no other member confirms exits, and its service manager starts it again. */
+    /** The service manager restarts a process that exits, for example because no other member confirms a removal. */
     private void exit(Stop stop) {
         kill();
         if (stop.kind() == Stop.Kind.FAILED) {

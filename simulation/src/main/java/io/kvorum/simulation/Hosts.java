@@ -138,7 +138,10 @@ final class Hosts {
         }
     }
 
-    /** From their next start, hosts that have been members know only a former member's address, and never bootstrap a cluster. */
+    /**
+     * From their next start, hosts that are in the membership know only a former member's address, and never bootstrap
+     * a cluster.
+     */
     void setFlagsOutdated(boolean outdated) {
         flagsOutdated = outdated;
     }

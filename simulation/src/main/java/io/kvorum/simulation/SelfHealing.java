@@ -22,7 +22,10 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The healing scenario of a {@link ClusterRun}: members lose their data, join and leave, and no operator repairs anything. */
+/**
+ * The healing scenario of a {@link ClusterRun}: members lose their data, join and leave, and an operator repairs only a
+ * lost majority.
+ */
 final class SelfHealing {
     private static final Duration PROMOTION_DELAY = Duration.ofSeconds(5);
 

@@ -123,7 +123,7 @@ public final class Supervisor {
     private void runUntil(BooleanSupplier reached) {
         try {
             while (!reached.getAsBoolean() && !end.isDone()) {
-                // A step that is waiting runs even if the thread was interrupted, and reports that itself.
+                // A queued step runs even if the thread was interrupted, and reports the interrupt itself.
                 Runnable step = steps.poll();
                 (step == null ? steps.take() : step).run();
             }
@@ -156,7 +156,7 @@ public final class Supervisor {
         return Objects.requireNonNull(prepared, "no member has been prepared");
     }
 
-    /** Runs on the halted member's own thread, before it is closed. */
+    /** Runs on the thread that reports the halt, before the member is closed. */
     private Stop onHalt(Halt halt) {
         Stop stop = halts.stopOf(halt);
         lifeCycle.onHalt(stop);

@@ -8,7 +8,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Uses the embedded member beside its own Netty and protobuf, and exits. */
+/** Uses the embedded member beside the application's own Netty and protobuf, and exits. */
 @SpringBootApplication
 public class Shop {
     public static void main(String[] arguments) throws Exception {

@@ -59,7 +59,10 @@ final class ArchiveExporter implements Exporter {
     /** The timeline that this process started last. */
     private @Nullable Timeline lastStarted;
 
-    /** Whether the open timeline has an earlier key. It is continued up to the next snapshot, so that the rotation leaves no gap. */
+    /**
+     * Whether the open timeline has an earlier encryption key. The timeline is continued up to the next snapshot, so
+     * that the rotation leaves no gap.
+     */
     private boolean isRotatingKey;
 
     /** A timeline that a session can continue, and the archive with its key. */
@@ -246,8 +249,8 @@ final class ArchiveExporter implements Exporter {
     }
 
     /**
-     * Whether the snapshot continues the history. It does not after a forced new cluster, or if the data directories were replaced with
-     * older copies.
+     * Whether the snapshot continues the history. False after a forced new cluster, or if the data directories were
+     * replaced with older copies.
      */
     private boolean continues(History history, ExportSnapshot snapshot) {
         Inventory head = history.head();

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A run of small segments that one larger segment replaces. Without merging, a busy cluster would add 345,600 objects a day. */
 record Merge(List<ArchiveObject> segments) {
-    /** A segment of this size is never rewritten. */
+    /** A segment of this size or larger is never rewritten. */
     private static final long LARGE_BYTES = 1 << 20;
 
     private static final long MERGED_BYTES_MAX = 32 << 20;

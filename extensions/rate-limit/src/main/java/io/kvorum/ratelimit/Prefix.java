@@ -2,5 +2,5 @@ package io.kvorum.ratelimit;
 
 import com.google.protobuf.ByteString;
 
-/** A key prefix as a rule spells it, and with its percent escapes decoded. */
+/** A key prefix: its text in the rule, and its bytes after percent-decoding. */
 record Prefix(String text, ByteString bytes) {}

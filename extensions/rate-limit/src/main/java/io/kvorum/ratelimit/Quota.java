@@ -23,7 +23,10 @@ final class Quota {
     private final Map<Owner, TokenBucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
     private volatile int bucketCount;
 
-    /** The v2 API has its own users, and their names are not verified yet, so they must not use up the tokens of v3 users. */
+    /**
+     * The v2 API has its own users, whose names are verified only after rate limiting, so they must not use up the
+     * tokens of v3 users.
+     */
     private record Owner(String user, boolean v2) {}
 
     Quota(Limit limit, Limit.Rate rate, List<Limit> all, Metrics metrics) {

@@ -10,7 +10,10 @@ import io.opentelemetry.api.GlobalOpenTelemetry;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Enables tracing when a collector is configured, or when OpenTelemetry is registered in this process, as by a Java agent. */
+/**
+ * Enables tracing when {@code --enable-distributed-tracing} is set, or when OpenTelemetry is registered in this
+ * process, as by a Java agent.
+ */
 final class TracingFactory implements InterceptorFactory {
     static final ConfigKey<Boolean> ENABLE = ConfigKey.bool(
                     "enable-distributed-tracing", false, "Exports spans to a collector.")

@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records one span per call, except for {@code v2.Auth} calls. Span names follow OpenTelemetry's conventions. Spans contain nothing from
- * requests or responses.
+ * Records one span per unary call or stream, except for {@code v2.Auth} calls. Span names follow OpenTelemetry's
+ * conventions. Spans contain nothing from requests or responses.
  */
 final class TracingInterceptor implements Interceptor {
     private static final AttributeKey<String> SYSTEM = AttributeKey.stringKey("rpc.system");

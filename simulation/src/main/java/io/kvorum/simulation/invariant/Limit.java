@@ -3,8 +3,8 @@ package io.kvorum.simulation.invariant;
 import java.util.regex.Pattern;
 
 /**
- * An event after which the documentation withdraws some guarantees, and the violations that it can cause. Other violations still fail a
- * run.
+ * An event after which some documented guarantees no longer apply. Each constant lists the violations that its event
+ * can cause. Other violations still fail a run.
  */
 public enum Limit {
     /** Such a vote can elect a second leader, or one that lacks committed entries and rejects its followers' acknowledgements of them. */

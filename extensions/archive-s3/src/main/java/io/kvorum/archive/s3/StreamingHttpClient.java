@@ -16,7 +16,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /** The SDK's client on {@link HttpURLConnection}, in streaming mode. By default the JDK would copy each part into a growing buffer. */
 final class StreamingHttpClient implements SdkHttpClient {
-    private final SSLSocketFactory tlsSockets = new AbortableTlsSockets(); // Connections are pooled per instance
+    private final SSLSocketFactory tlsSockets = new AbortableTlsSockets(); // Connections are pooled per factory
     private final ProxyVariables proxies = new ProxyVariables(System.getenv());
     private final Duration timeout;
 

@@ -26,7 +26,7 @@ public record Ancestry(@Nullable Origin origin, List<Replacement> replacements, 
      * The origin of a timeline. The first timeline of a history is its own parent and root.
      *
      * @param parent ID of the timeline that it continues
-     * @param root ID of the first timeline of its history, which still connects it when the parent has been deleted
+     * @param root ID of the first timeline of its history, which identifies the history after the parent is deleted
      * @param start the position of its first base snapshot
      */
     public record Origin(String parent, String root, ExportPosition start) {

@@ -83,7 +83,7 @@ final class Envelope {
         if (encrypted && key == null) {
             throw new ArchiveException("object " + name + " is encrypted; specify the key with --archive-key-file");
         }
-        // Accepting it would let anyone with write access to the store forge the content.
+        // Accepting an unencrypted object would let anyone with write access to the store forge the content.
         if (!encrypted && key != null) {
             throw new ArchiveException("object " + name + " is not encrypted, although --archive-key-file is set;"
                     + " omit that flag if the object was written without a key");

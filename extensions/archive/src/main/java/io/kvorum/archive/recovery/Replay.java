@@ -56,7 +56,8 @@ public final class Replay {
     }
 
     /**
-     * Loads the newest intact base snapshot before the target, and applies the entries up to the target or the end of the inventory.
+     * Loads the newest intact base snapshot at or before the target, and applies the entries up to the target or the
+     * end of the inventory.
      *
      * @return the position reached
      * @throws ArchiveException naming the object at fault and the last recoverable position

@@ -42,7 +42,7 @@ final class Standby implements Consensus {
      */
     private static final MemberId LEADER = new MemberId(-1);
 
-    /** Base snapshots are searched after this many polls that found nothing. */
+    /** The standby looks for a newer base snapshot after this many polls that found nothing. */
     private static final int IDLE_POLLS = 10;
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);

@@ -177,7 +177,7 @@ final class DirectoryStore implements ObjectStore {
         } catch (DirectoryIteratorException failure) {
             throw new IOException("cannot list " + directory, failure);
         }
-        children.sort(null); // Listing relies on the order in which directories are read
+        children.sort(null); // A listing must read log/ after base/ and hash/
         return children;
     }
 

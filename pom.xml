@@ -109,7 +109,7 @@
     <kvorum.tags.failures>smoke</kvorum.tags.failures>
     <kvorum.tags.packages>smoke</kvorum.tags.packages>
 
-    <!-- The phase of the check for duplicate classes; the full tier sets it -->
+    <!-- The phase of the check for duplicate classes. The full tier sets it to verify: at validate, other modules have no jars yet -->
     <kvorum.duplicates.phase>none</kvorum.duplicates.phase>
 
     <!-- Modules are built in parallel; the end-to-end tests use the ports below these -->

@@ -115,7 +115,7 @@ instead. A rule of the operator replaces this one.
 {{- end }}
 {{- end }}
 
-{{- /* For the flag. The server's own variable would conflict with a flag in "arguments", instead of yielding to it. */ -}}
+{{- /* Kubernetes expands this variable in the flag --initial-cluster-state. */ -}}
 {{- define "kvorum.member.clusterState" -}}
 - name: INITIAL_CLUSTER_STATE
   valueFrom:

@@ -23,7 +23,7 @@ public final class Commands {
     /**
      * The program with its commands.
      *
-     * @param program the name by which it was called; etcdutl has fewer commands than kvorumutl
+     * @param program the name by which it was called
      */
     public static Command of(String program) {
         return new Command(program, "", "Offline tool for snapshot files and the data directories of stopped members")

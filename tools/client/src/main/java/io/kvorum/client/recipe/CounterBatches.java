@@ -21,7 +21,7 @@ final class CounterBatches {
     /** Has an entry while a writer thread runs for the counter. Guarded by this. */
     private final Map<Counter, List<Addition>> queued = new HashMap<>();
 
-    /** Views with different timeouts do not wait for each other. */
+    /** Client views with different timeouts do not wait for each other. */
     private record Counter(String key, Duration timeout) {}
 
     record Addition(long delta, CompletableFuture<Long> result) {}
@@ -50,7 +50,7 @@ final class CounterBatches {
         }
     }
 
-    /** Marks a failure that happened while no write of the addition was in progress. */
+    /** Marks a failure as safe to retry. Call only if no write of the addition was in progress. */
     static EtcdException notApplied(EtcdException failure) {
         return failure.retry() == Retry.UNKNOWN_OUTCOME
                 ? new EtcdException(failure.status(), failure.text(), Retry.SAFE, failure)

@@ -51,8 +51,9 @@ public final class DistributedCounter {
      * Concurrent additions through one client share a write, so a call may first wait for the write that is in progress.
      *
      * @throws EtcdException with {@link Retry#UNKNOWN_OUTCOME} if the addition may or may not have been applied. With etcd, any lost response
-     *     causes this. Kvorum recognises a retried write, so it happens only if no member responds within the client's timeout, or
-     *     if the caller is interrupted or the client is closed during the write
+     *     causes this. Kvorum recognises a retried write, so with Kvorum the outcome is unknown only if no member
+     *     responds within the client's timeout, or if the caller is interrupted or the client is closed during the
+     *     write
      * @throws ArithmeticException if the result would overflow
      * @throws IllegalStateException if the key does not hold a number
      */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class DistributedReentrantLock implements Lock {
     private static final long FOREVER = Long.MAX_VALUE;
 
-    /** Longer timeouts count as none, which keeps deadlines from overflowing. */
+    /** Longer timeouts are treated as infinite, which keeps deadlines from overflowing. */
     private static final long TIMEOUT_NANOS_MAX = FOREVER / 2;
 
     private final String name;
@@ -125,7 +125,7 @@ public final class DistributedReentrantLock implements Lock {
     }
 
     /**
-     * Releases one hold, and the lock with the last one.
+     * Releases one hold. Releasing the last hold releases the lock.
      *
      * @throws IllegalMonitorStateException if the current thread has not acquired the lock
      * @throws ConcurrentModificationException if this was the last hold and the lock had been lost. It can be acquired again
@@ -166,7 +166,7 @@ public final class DistributedReentrantLock implements Lock {
         return Objects.requireNonNull(ownership);
     }
 
-    /** Returns how often the current thread must call {@link #unlock}, whether or not the lock was lost. */
+    /** Returns how many times the current thread must call {@link #unlock}, whether or not the lock was lost. */
     public int holdCount() {
         return mutex.getHoldCount();
     }

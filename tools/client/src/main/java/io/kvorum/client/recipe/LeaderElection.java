@@ -47,8 +47,8 @@ public final class LeaderElection {
      *
      * @param value what observers see while this candidate leads, such as its address
      * @param onElected called on gaining leadership
-     * @param onLost called on losing leadership. When the candidacy is closed or the client is cut off, it is called before
-     *     the next candidate can be elected
+     * @param onLost called on losing leadership. When the candidacy is closed or the client is cut off, this
+     *     callback runs before the next candidate can be elected
      */
     public Candidacy join(String value, Consumer<Ownership> onElected, Runnable onLost) {
         return Candidacy.start(queue.withValue(ByteString.copyFromUtf8(value)), onElected, onLost);

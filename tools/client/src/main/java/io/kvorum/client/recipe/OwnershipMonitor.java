@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Detects the loss of an owner's key or lease without a thread of its own. Any end of monitoring counts as a loss, because a later loss
- * would go unnoticed. Thread-safe.
+ * Detects the loss of an owner's key or lease without a thread of its own. If monitoring cannot continue, that
+ * counts as a loss, because a later loss would go unnoticed. Thread-safe.
  */
 final class OwnershipMonitor {
     private final Ticket ticket;

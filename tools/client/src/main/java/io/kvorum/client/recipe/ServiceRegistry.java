@@ -65,7 +65,10 @@ public final class ServiceRegistry {
         return watch(change -> {});
     }
 
-    /** Like {@link #watch()}, with a listener as in {@link WatchedCache.Builder#onChange}. Its keys include the service's prefix. */
+    /**
+     * Like {@link #watch()}, with a listener as in {@link WatchedCache.Builder#onChange}. The keys that the listener
+     * receives include the service's prefix.
+     */
     public Instances watch(Consumer<? super Change<String, String>> listener) {
         return new Instances(
                 WatchedCache.of(Keys.strings(client), prefix).onChange(listener).start());

@@ -34,7 +34,7 @@ final class Ticket {
 
     /**
      * @param own this ticket's key, with the header of the read
-     * @param ahead nearest first
+     * @param ahead the contenders ahead of this ticket, nearest first
      */
     record Position(RangeResponse own, List<KeyValue> ahead) {}
 
@@ -163,8 +163,8 @@ final class Ticket {
     }
 
     /**
-     * If the lease is no longer alive, lets the key expire with it; otherwise returns false. Removing such a key would
-     * cut short the safety margin, in which the owner stops its work.
+     * If the lease is no longer alive, lets the key expire with it and returns true. Removing such a key would cut
+     * short the {@linkplain KeptLease safety margin}, in which the owner stops its work.
      */
     boolean leaveToExpiry() {
         if (lease.alive()) {

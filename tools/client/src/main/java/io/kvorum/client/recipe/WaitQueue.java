@@ -28,7 +28,7 @@ record WaitQueue(EtcdClient client, KeyPrefix prefix, Admission admission, ByteS
         return new WaitQueue(client, prefix, admission, newValue, ttl);
     }
 
-    /** Reads the last contenders, nearest first, as far as the admission needs them. */
+    /** A request for the contenders, newest first, restricted to those that the {@link Admission} needs. */
     RangeRequest.Builder lastContenders() {
         return admission.restrict(prefix.range()
                 .setSortTarget(RangeRequest.SortTarget.CREATE)

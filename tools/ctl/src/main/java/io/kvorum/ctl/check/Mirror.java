@@ -87,7 +87,10 @@ final class Mirror {
         }
     }
 
-    /** An endpoint that never responded is reported at once; after that, the mirror waits through outages. */
+    /**
+     * The first write reports an unreachable destination at once, except under the name etcdctl, which waits for it.
+     * Later writes wait through outages.
+     */
     private void write(String method, MessageLite request, Parser<? extends MessageLite> responses) {
         to.call(method, request, responses, Server.UNLIMITED);
         to = to.persistent();

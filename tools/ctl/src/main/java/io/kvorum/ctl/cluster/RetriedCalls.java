@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Calls to the members of one cluster that share a timeout, and are retried while the cluster is not ready. Not thread-safe. */
+/**
+ * Calls to the members of one cluster. The calls share a timeout, and are retried while the cluster is not ready. Not
+ * thread-safe.
+ */
 final class RetriedCalls {
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(250);
 

@@ -1,4 +1,4 @@
-/** The list of all commands, and those that need no cluster. */
+/** The list of all commands, and the reference page that is generated from it. */
 @NullMarked
 package io.kvorum.ctl.command;
 

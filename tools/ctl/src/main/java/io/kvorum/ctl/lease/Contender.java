@@ -28,7 +28,10 @@ final class Contender implements AutoCloseable {
         Ownership acquire(EtcdClient client, KeptLease lease) throws InterruptedException;
     }
 
-    /** Grants the lease. An unreachable server is reported now; after that, the command waits through outages. */
+    /**
+     * Grants the lease. An unreachable server is reported now, except under the name etcdctl, which waits for it. After
+     * the grant, the command waits through outages.
+     */
     Contender(Session session, Invocation invocation, Duration ttl) {
         this.session = session;
         this.invocation = invocation;

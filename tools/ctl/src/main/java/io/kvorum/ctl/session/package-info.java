@@ -1,4 +1,4 @@
-/** Shared by all commands that use a cluster: connection flags, passwords, progress and child processes. */
+/** Shared by all commands that use a cluster: connection flags, credentials, key ranges and child processes. */
 @NullMarked
 package io.kvorum.ctl.session;
 

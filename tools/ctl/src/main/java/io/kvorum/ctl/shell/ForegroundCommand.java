@@ -21,7 +21,7 @@ final class ForegroundCommand extends OutputStream implements Surroundings, Serv
     private volatile @Nullable Interruption interruption;
     private volatile boolean interrupted;
 
-    /** @param output receives the command's output until it is interrupted */
+    /** @param output receives the command's output until the command is interrupted */
     ForegroundCommand(Surroundings process, ServerPool pool, Terminal terminal, OutputStream output) {
         this.process = process;
         this.pool = pool;
@@ -62,7 +62,7 @@ final class ForegroundCommand extends OutputStream implements Surroundings, Serv
         }
     }
 
-    /** Its standard input. */
+    /** The command's standard input. */
     AnswerReader answers() {
         return answers;
     }

@@ -27,7 +27,7 @@ final class KeyNames {
     }
 
     /**
-     * Returns the names; those that end with a slash have keys below them.
+     * Returns the names; those that end with a slash may have keys below them.
      *
      * @throws io.kvorum.ctl.server.ServerFailure if a request fails
      */

@@ -66,7 +66,10 @@ final class Script {
         return first.equals("exit") || first.equals("quit");
     }
 
-    /** The standard input of a script's commands. An empty stream would be taken for an empty value or password. */
+    /**
+     * The standard input of a script's commands. Reading it fails, because an empty stream would be taken for an empty
+     * value or password.
+     */
     private static final class NoInput extends InputStream {
         @Override
         public int read() throws IOException {

@@ -20,7 +20,7 @@ record MemberSample(long at, StatusResponse status, MetricsPage page) {
      * Computes the current values.
      *
      * @param before the previous sample, the baseline for rates
-     * @param early an older sample, the baseline for latencies, which smooths them
+     * @param early an older sample, the baseline for latencies; the longer interval smooths them
      */
     Map<Measure, Double> values(MemberSample before, MemberSample early) {
         Map<Measure, Double> values = new EnumMap<>(Measure.class);

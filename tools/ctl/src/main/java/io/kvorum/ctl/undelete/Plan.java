@@ -52,7 +52,7 @@ final class Plan {
     }
 
     void compare(KeyFile past, Progress progress) throws IOException {
-        // Leases are looked up afterwards, so that they do not count against the timeout of a page.
+        // Leases are looked up afterwards, so that the lookups do not count against the timeout of a page.
         KeyFile absent = new KeyFile(missing.path().resolveSibling("absent"));
         try (KeyFile.Reader pairs = past.open();
                 KeyFile.Writer out = absent.create()) {

@@ -131,7 +131,7 @@ public final class User implements Action {
         }
     }
 
-    /** Protobuf would replace each invalid byte with a question mark, and so set another password. */
+    /** Protobuf would replace each invalid byte with a question mark, and so set a different password. */
     private static void requireUtf8(String password) {
         Failure.require(Text.isUtf8(password), "the new password is not valid UTF-8; save or type it as UTF-8");
         Failure.require(

@@ -61,7 +61,7 @@ final class LibraryCall<Q, A> extends ServerCall.Listener<Inbound<Q>> implements
             return;
         }
         listener.onCancel(true);
-        // After onCancel, no other thread can begin a response, so the check is repeated.
+        // Checked again, because another thread could still begin a response until onCancel.
         if (!responded) {
             end(StatusCode.DEADLINE_EXCEEDED, ErrorCode.CONTEXT_DEADLINE_EXCEEDED.text());
         }

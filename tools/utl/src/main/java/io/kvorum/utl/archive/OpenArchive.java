@@ -45,7 +45,7 @@ record OpenArchive(Archive archive, String location, Catalogue catalogue, Comman
             String location =
                     ObjectStores.isUrl(typed) ? typed : invocation.file(typed).toString();
             ArchiveKey key = line.isGiven(KEY_FILE) ? ArchiveKey.read(invocation.file(line.text(KEY_FILE))) : null;
-            // This also configures logging. The debug messages of a store's libraries may contain credentials.
+            // This also limits logging to errors: the debug messages of a store's libraries may contain credentials.
             MemberFiles server = MemberFiles.ofServer();
             try (ObjectStore store = ObjectStores.open(location, server::services)) {
                 Archive archive = new Archive(store, key);

@@ -19,7 +19,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
-/** Wraps an action on files, and turns its errors into a one-line message and an exit status. */
+/** Wraps an action on files, and turns its errors into a message and an exit status. */
 public final class Work implements Action {
     /** How long to wait for a directory that is in use. */
     public static final Flag TIMEOUT = new Flag(

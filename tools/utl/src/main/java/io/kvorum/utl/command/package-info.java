@@ -1,4 +1,6 @@
-/** The commands that etcdutl also has, and code shared by all commands. */
+/**
+ * The commands {@code snapshot}, {@code defrag}, {@code hashkv} and {@code promote}, and code shared by all commands.
+ */
 @NullMarked
 package io.kvorum.utl.command;
 

@@ -15,7 +15,7 @@ import io.kvorum.state.command.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes a logged request by its keys and numbers. Never shows a password. */
+/** Describes a logged request by its operation, keys and main arguments. Never shows a password. */
 final class LoggedRequest {
     private final Operation<?, ?> operation;
     private final MessageLite request;

@@ -17,7 +17,7 @@ public final class NewHistory {
     private NewHistory() {}
 
     /**
-     * Adds the changes to a batch.
+     * Adds the new membership, the revision bump and a changed applied position to a batch.
      *
      * @param bump how far to raise the revision, which is then marked as compacted; 0 for not at all
      * @return the new cluster's revision
@@ -28,8 +28,8 @@ public final class NewHistory {
         if (bump > 0) {
             MvccStore.writeCompaction(batch, revision, -1);
         }
-        // The state no longer results from the log, so exporters must not recognise its position and continue the old
-        // history.
+        // The state no longer results from the log. Adding a millisecond changes its position, so that exporters do not
+        // recognise it and continue the old history.
         new AppliedRow(state.applied().index(), state.applied().term(), state.wallMilliseconds() + 1).write(batch);
         return revision;
     }

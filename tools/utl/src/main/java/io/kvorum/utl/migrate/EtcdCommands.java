@@ -55,7 +55,10 @@ final class EtcdCommands {
     /** etcd authorizes these requests before they enter the log. */
     private static final Set<Integer> PREAUTHORIZED = Set.of(7, 8, 10, 11);
 
-    /** Reads, logins, and the attributes that each member publishes again at startup: its URLs and its version. */
+    /**
+     * Reads, logins, the cluster version, downgrades, and the name and URLs that each member publishes again at
+     * startup.
+     */
     private static final Set<Integer> WITHOUT_EFFECT =
             Set.of(3, 1012, 1013, 1102, 1106, 1107, 1202, 1300, 1301, 1302, 9900);
 
@@ -158,7 +161,7 @@ final class EtcdCommands {
     static boolean changesOldKeys(EtcdLog.Entry entry) throws IOException {
         Fields request = Fields.parse(entry.data());
         ByteString old = request.bytes(V2_REQUEST);
-        // Releases before 3.0 logged the request without an envelope: this field then holds its method, and the next
+        // Releases before 3.0 logged the request without an envelope: field 2 then holds its method, and field 3
         // its path.
         ByteString path = old.isEmpty() || isMethodName(old)
                 ? request.bytes(3)

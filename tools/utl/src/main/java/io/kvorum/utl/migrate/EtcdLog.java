@@ -27,7 +27,10 @@ final class EtcdLog {
         void entry(Entry entry) throws IOException;
     }
 
-    /** Entry record number {@code record} overwrites the earlier entries from {@code index} on. */
+    /**
+     * The entry at position {@code record} among the log's entry records overwrites the earlier entries from
+     * {@code index} on.
+     */
     private record Truncation(long record, long index) {}
 
     private final EtcdDirectoryLock lock;

@@ -336,7 +336,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
                     settings(bytes, from, from + length);
                 }
             }
-            // Also GOAWAY: the client opens no more streams, and closes the connection when it has its responses.
+            // GOAWAY needs no action either: the client closes the connection itself when it has its responses.
             default -> countIdle();
         }
     }
@@ -410,7 +410,7 @@ final class GrpcConnection implements CallConnection, FrameReader.Receiver {
             }
         }
         List<ServedStream> resized = newWindow == streamWindow ? List.of() : resizeWindows(newWindow);
-        // A client may apply its new window only when it reads this, so no DATA may use that window earlier.
+        // A client might not apply its new window until it reads this ACK, so no DATA may use that window earlier.
         output().frame(Frames.SETTINGS, Frames.ACK, 0, bytes, from, 0);
         writer.written();
         for (ServedStream stream : resized) {

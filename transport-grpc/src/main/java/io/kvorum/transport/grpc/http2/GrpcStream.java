@@ -23,7 +23,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One gRPC call. Any thread may send; everything else runs on the event loop. */
+/**
+ * One gRPC call. Any thread may call {@link #send}, {@link #end} and {@link #isReady}; everything else runs on the
+ * event loop.
+ */
 final class GrpcStream<Q extends MessageLite, A> extends ServedStream implements Exchange<A>, BooleanSupplier {
     /** The stream is not ready for more messages while at least this many bytes are queued. */
     private static final int READY_BYTES = 32 * 1024;

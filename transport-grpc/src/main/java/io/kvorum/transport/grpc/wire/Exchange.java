@@ -5,8 +5,9 @@ import io.kvorum.transport.grpc.connection.CallConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport's side of one call: its request headers, and the methods for responding. Any thread may send, but only one at a time; the
- * other methods are for the event loop of the connection.
+ * The transport's side of one call: its request headers, and the methods for responding. Any thread may call
+ * {@link #send} and {@link #end}, but only one at a time. Unless stated otherwise, the other methods are for the event
+ * loop of the connection.
  *
  * @param <A> the type of a response message
  */

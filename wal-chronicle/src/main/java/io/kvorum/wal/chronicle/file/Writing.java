@@ -1,6 +1,9 @@
 package io.kvorum.wal.chronicle.file;
 
-/** How records are written to a preallocated segment. A copy-on-write file system always uses {@link #EACH}. */
+/**
+ * How records are written to a segment. {@link #EACH} is used unless the segment is preallocated and the file system is
+ * known to overwrite in place.
+ */
 public enum Writing {
     /** By Chronicle, into mapped memory. */
     MAPPED,

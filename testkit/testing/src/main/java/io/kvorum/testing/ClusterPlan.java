@@ -35,7 +35,7 @@ final class ClusterPlan {
     /**
      * @param settings for all members, by flag name, in the order in which they are passed
      * @param certificate the certificate for the client ports, which the settings also name; empty without TLS
-     * @param rootPassword empty without users
+     * @param rootPassword empty if authentication is disabled
      */
     ClusterPlan(
             ClusterDirectory home,

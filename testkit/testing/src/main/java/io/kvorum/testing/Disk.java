@@ -20,7 +20,7 @@ final class Disk {
         delay = newDelay;
     }
 
-    /** Reports low space: the member keeps running, but rejects client writes. */
+    /** Reports low space: the member keeps running, but rejects client writes while it is the leader. */
     synchronized void fill() {
         full = true;
         notifyListener();
@@ -46,7 +46,7 @@ final class Disk {
         listener.accept(full ? SpaceState.LOW : delegateSpace);
     }
 
-    /** The log on this disk. */
+    /** Wraps a log, so that the faults of this disk apply to it. */
     WriteAheadLog under(WriteAheadLog log) {
         return new WalDecorator(log) {
             @Override

@@ -37,7 +37,10 @@ public final class FreePorts {
         throw new IllegalStateException("no free port between " + FIRST + " and " + LAST);
     }
 
-    /** The probe does not listen: a process that another thread is starting briefly inherits it, and would block the port. */
+    /**
+     * The probe socket does not listen. A child process that another thread starts at this moment inherits the socket
+     * briefly, and a listening one would block the port.
+     */
     private static boolean isFree(int port) {
         try (Socket socket = new Socket()) {
             socket.setReuseAddress(true);

@@ -55,7 +55,7 @@ final class Network implements Faults {
         return links.delay(from, name(to));
     }
 
-    /** Empty for an unregistered member, which matches no fault of its own. */
+    /** Returns an empty name for an unregistered member, so that only the faults of the sender apply. */
     private String name(Object idOrUrl) {
         return names.getOrDefault(idOrUrl, "");
     }

@@ -226,8 +226,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Blocks until all running members follow the same leader in the same term. Call it after {@link #heal()} or a restart: until then,
-     * requests can fail with transient errors such as {@code leader changed}.
+     * Blocks until all running members follow the same leader in the same term. Call it after {@link #heal()} or a
+     * restart: until the members agree, requests can fail with transient errors such as {@code leader changed}.
      *
      * @throws AssertionError if they do not agree within a minute
      */

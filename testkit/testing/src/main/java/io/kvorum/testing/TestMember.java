@@ -58,7 +58,7 @@ public final class TestMember {
                 "member " + name() + " runs in this JVM; call processes() on the cluster's builder");
     }
 
-    /** Returns its data directory. It does not exist for a member that keeps its data in memory. */
+    /** Returns its data directory. If the member keeps its data in memory, the directory has no log and no storage. */
     public Path dataDirectory() {
         return files.data().toAbsolutePath();
     }
@@ -181,7 +181,8 @@ public final class TestMember {
     }
 
     /**
-     * Simulates a full disk until {@link TestCluster#heal()}: writes fail with {@code etcdserver: no space}, and reads succeed.
+     * Simulates a full disk until {@link TestCluster#heal()}. While this member is the leader, writes fail with {@code
+     * etcdserver: mvcc: database space exceeded}, and reads succeed.
      *
      * @throws UnsupportedOperationException if its data is not in memory
      */

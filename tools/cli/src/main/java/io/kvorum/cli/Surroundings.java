@@ -8,7 +8,7 @@ public interface Surroundings {
     /** Registers the handler for Ctrl-C and SIGTERM, replacing any earlier one. The handler's result is the exit status. */
     void onInterrupt(Interruption interruption);
 
-    /** Whether the program runs on a terminal, where a user sees standard error. */
+    /** Whether standard input and standard output are both a terminal. */
     boolean hasTerminal();
 
     /** The terminal width; 0 if the output is not a terminal. */

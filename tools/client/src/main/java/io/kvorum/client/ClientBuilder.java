@@ -64,7 +64,7 @@ public final class ClientBuilder {
 
     /**
      * Sets the TLS options for {@code https} and {@code unixs} endpoints, and enables TLS for endpoints without a scheme. With
-     * null, the default, only the former use TLS, with {@link TlsOptions#usual()}.
+     * null, the default, only {@code https} and {@code unixs} endpoints use TLS, with {@link TlsOptions#usual()}.
      */
     public ClientBuilder tls(@Nullable TlsOptions options) {
         tls = options;
@@ -107,7 +107,10 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Like {@link #tokenSupplier}, but reads each token from a file, such as a Kubernetes projected volume. Whitespace around it is ignored. */
+    /**
+     * Like {@link #tokenSupplier}, but reads each token from a file, such as one in a Kubernetes projected volume.
+     * Whitespace around the token is ignored.
+     */
     public ClientBuilder tokenFile(Path file) {
         token = Secret.inFile(file);
         return this;
@@ -183,7 +186,8 @@ public final class ClientBuilder {
             // Every call loads this class anyway.
             var unused = ResponseHeader.getDefaultInstance();
         } catch (LinkageError incompatible) {
-            // Compile-time constants: the version of this build, without a class that an older runtime lacks.
+            // The compiler inlines these constants, so they give the protobuf version of this build without loading
+            // RuntimeVersion, which an older protobuf-java lacks.
             String builtWith = RuntimeVersion.MAJOR + "." + RuntimeVersion.MINOR + "." + RuntimeVersion.PATCH;
             CodeSource source = MessageLite.class.getProtectionDomain().getCodeSource();
             throw new IllegalStateException(

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * A client for etcd's v3 API. Calls block, and throw {@link EtcdException} if they fail. Thread-safe.
  *
  * <p>{@link #within}, {@link #persistent}, {@link #at} and {@link #called} return views with different options. Views share the
- * client's connections, and closing any of them closes all.
+ * client's connections, and closing any view closes the client and all other views.
  */
 public final class EtcdClient implements AutoCloseable {
     private final Calls calls;
@@ -255,7 +255,8 @@ public final class EtcdClient implements AutoCloseable {
     /** Cancels all calls and watches, stops renewing leases, and waits for the client's threads to exit. */
     @Override
     public void close() {
-        // In this order: background work that is woken finds the client closed, and threads that wait for it can exit.
+        // Disconnect first, so that background work finds the client closed when the scheduler wakes it. Join the
+        // threads last, because they may be waiting for that work.
         calls.disconnect();
         shared.close();
         calls.close();

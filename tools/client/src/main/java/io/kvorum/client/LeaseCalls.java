@@ -23,7 +23,9 @@ public final class LeaseCalls {
         this.calls = calls;
     }
 
-    /** Grants a lease, which expires unless it is renewed. {@link EtcdClient#keep(java.time.Duration)} does both. */
+    /**
+     * Grants a lease, which expires unless it is renewed. {@link EtcdClient#keep(java.time.Duration)} also renews it.
+     */
     public LeaseGrantResponse leaseGrant(LeaseGrantRequest request) {
         return calls.write("etcdserverpb.Lease/LeaseGrant", request, LeaseGrantResponse.parser());
     }

@@ -35,7 +35,10 @@ final class LeaseKeeper {
     /** Small enough for a stream's requests and responses to fit in its flow-control windows. */
     private static final int STREAM_LEASES_MAX = 128;
 
-    /** After any other error the renewal is retried until the lease may have expired: giving up early would lose it for certain. */
+    /**
+     * The errors that end renewal. After any other error the renewal is retried until the lease may have expired:
+     * giving up early would lose it for certain.
+     */
     private static final Set<StatusCode> REJECTIONS = Set.of(
             StatusCode.PERMISSION_DENIED,
             StatusCode.UNAUTHENTICATED,

@@ -41,7 +41,7 @@ public final class MaintenanceCalls {
         return calls.read("etcdserverpb.Maintenance/Status", request, StatusResponse.parser());
     }
 
-    /** Releases a member's unused storage space to the file system. The member may not respond meanwhile. */
+    /** Releases a member's unused storage space to the file system. The member may be unresponsive meanwhile. */
     public DefragmentResponse defragment(DefragmentRequest request) {
         return calls.change("etcdserverpb.Maintenance/Defragment", request, DefragmentResponse.parser());
     }

@@ -78,7 +78,8 @@ public final class TlsOptions {
     }
 
     /**
-     * Uses these key and trust managers instead of files.
+     * Uses these key and trust managers. Files from {@link #withCertificate} and {@link #withAuthorities} take
+     * precedence over them.
      *
      * @param shown provides the client certificate; empty for none
      */

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * watches by order, because members respond in order and a rejection carries no watch id. Thread-safe.
  */
 final class WatchTable {
-    /** Unacknowledged create requests. With no limit, sending could block on a member that waits for its responses to be read. */
+    /**
+     * The maximum number of unacknowledged create requests. With no limit, sending could block on a member that waits
+     * for its responses to be read.
+     */
     private static final int CREATING_MAX = 16;
 
     private final Set<Watch> all = new LinkedHashSet<>();

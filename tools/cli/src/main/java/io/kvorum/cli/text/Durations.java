@@ -86,7 +86,10 @@ public final class Durations {
         return negative ? -sum.longValue() : sum.longValue();
     }
 
-    /** Returns the end of the run of digits and points at {@code begin}; if {@code number} is false, of the other characters. */
+    /**
+     * Returns the end of the run that starts at {@code begin}: a run of digits and points if {@code number} is true,
+     * and of any other characters if it is false.
+     */
     private static int after(String text, int begin, boolean number) {
         int at = begin;
         while (at < text.length()) {

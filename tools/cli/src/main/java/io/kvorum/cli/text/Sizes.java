@@ -6,7 +6,7 @@ public final class Sizes {
 
     private Sizes() {}
 
-    /** Formats a byte count, with one decimal place if the value is below 10 in its unit. */
+    /** Formats a byte count. Values below 10 have one decimal place, except in bytes. */
     public static String text(long bytes) {
         if (bytes < 10) {
             return bytes + " B";

@@ -125,7 +125,10 @@ public record TypedTime(ZonedDateTime time, boolean isRelative) {
                 .orElseGet(() -> time.atZone(zone(name)));
     }
 
-    /** Abbreviations are ambiguous, and the sign in "GMT+1" means the opposite in POSIX. */
+    /**
+     * Rejects ambiguous abbreviations (all except Z, UTC and GMT), and forms such as "GMT+1", whose sign has the
+     * opposite meaning in POSIX.
+     */
     private static ZoneId zone(String name) {
         String upper = name.toUpperCase(Locale.ROOT);
         if (List.of("Z", "UTC", "GMT").contains(upper)) {

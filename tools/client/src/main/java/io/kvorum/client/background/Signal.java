@@ -19,7 +19,10 @@ public final class Signal {
         this.scheduler = scheduler;
     }
 
-    /** Returns a future for the event. Cancelling it releases it, which matters for a signal that outlives many observers. */
+    /**
+     * Returns a future for the event. Cancelling the future unregisters it, which matters for a signal that outlives
+     * many observers.
+     */
     public synchronized CompletableFuture<Void> observe() {
         CompletableFuture<Void> observer = new CompletableFuture<>();
         if (fired) {

@@ -55,7 +55,7 @@ public final class Http2Stream implements AutoCloseable {
     private boolean ended;
     private @Nullable EtcdException failure;
 
-    // Reading thread only: the part of the current message that has arrived
+    // Used only by the thread that calls next(): the part of the current message that has arrived
     private byte[] message = new byte[PREFIX];
     private int filled;
     private int length = -1;

@@ -38,7 +38,10 @@ sealed interface Admission {
         }
     }
 
-    /** A read lock. Every key with another value is a writer's, so exclusive locks of other clients exclude readers. */
+    /**
+     * A read lock. Every key whose value is not "read" counts as a writer's, so exclusive locks of other clients
+     * exclude readers.
+     */
     record Shared() implements Admission {
         private static final ByteString READ = ByteString.copyFromUtf8("read");
 

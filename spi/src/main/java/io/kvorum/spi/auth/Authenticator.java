@@ -16,8 +16,8 @@ public interface Authenticator extends AutoCloseable {
      * token or certificate for up to 10 seconds, so an authenticator needs no cache of results.
      *
      * @return completes on any thread. Empty if the credential is invalid or of an unsupported kind (AUT-2). Fails if the
-     *     authenticator cannot decide; the client then receives {@code UNAVAILABLE}, and the member logs the message if the failure
-     *     is a {@link io.kvorum.spi.ComponentException}
+     *     authenticator cannot decide; unless a later authenticator accepts the credential, the client then receives
+     *     {@code UNAVAILABLE}. The member logs the message if the failure is a {@link io.kvorum.spi.ComponentException}
      */
     CompletionStage<Optional<Identity>> authenticate(Credential credential);
 

@@ -6,7 +6,7 @@ import io.kvorum.spi.runtime.MemoryBudget;
 /**
  * One call's share of {@link io.kvorum.spi.runtime.NodeRuntime#clientMemory()}, which a transport returns from
  * {@link io.kvorum.api.RequestContext#memory()}. The transport reserves memory for the request, and the service for the
- * response. {@link #leave} reduces the reservation to the size of the response, and {@link #end} releases the rest,
+ * response. {@link #leave} adjusts the reservation to the size of the response, and {@link #end} releases the rest,
  * including memory that the service never released. Thread-safe; no method blocks.
  */
 public final class BudgetedCallMemory implements CallMemory {
@@ -100,7 +100,7 @@ public final class BudgetedCallMemory implements CallMemory {
     /**
      * Called just before the call's single response is sent. The call keeps exactly {@code bytes} until {@link #end},
      * and the service can reserve no more. Any shortfall is reserved now, even beyond the budget, because the response
-     * is already in memory. Only the first call has an effect.
+     * is already in memory. Only the first invocation has an effect.
      *
      * @param bytes the memory that the response occupies until the client has read it
      */

@@ -8,9 +8,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * A client connection of the {@link ListenerService}. Use it only from its {@link ConnectionHandler} and from the callbacks given to
- * it, which all run on the connection's thread. A call, stream, write or close from another thread throws
- * {@link IllegalStateException}. No method blocks.
+ * A client connection of the {@link ListenerService}. Use it only from its {@link ConnectionHandler} and from the
+ * callbacks passed to its methods, which all run on the connection's thread. A call, stream, write or close from
+ * another thread throws {@link IllegalStateException}. No method blocks.
  */
 public interface Connection {
     /** Returns a service such as {@code Kv}. Throws a {@code KvorumException} with {@code UNIMPLEMENTED} if the member lacks it. */

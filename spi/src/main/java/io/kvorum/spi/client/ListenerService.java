@@ -8,8 +8,8 @@ import java.util.function.Function;
  *
  * <table>
  * <caption>Rules that the listener service keeps, in addition to CLI-2 to CLI-13</caption>
- * <tr><td>LIS-1</td><td>A handler and its callbacks run on one thread. The handler is created when the member serves and the client has
- * sent its first bytes, for which the client has ten seconds.</td></tr>
+ * <tr><td>LIS-1</td><td>A handler and its callbacks run on one thread. The handler is created once the member is
+ * serving and the client has sent its first bytes. The client must send them within ten seconds.</td></tr>
  * <tr><td>LIS-2</td><td>The handler receives no bytes while a call is in progress, a stream request waits for demand, or the output
  * buffer is full. Pipelined calls therefore complete in order.</td></tr>
  * <tr><td>LIS-3</td><td>Buffered input and output count against the client memory budget. A connection is closed if its request is too

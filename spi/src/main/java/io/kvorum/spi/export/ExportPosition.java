@@ -2,8 +2,8 @@ package io.kvorum.spi.export;
 
 /**
  * A point in a cluster's history: the state after one log entry. All members have the same position for the same entry. A restored
- * cluster reuses indexes and terms, but at other times, so the four values together identify the history as well. An exporter that stores
- * a position must store all four.
+ * cluster reuses indexes and terms, but with different wall-clock times, so the four values together identify the
+ * history as well. An exporter that stores a position must store all four.
  *
  * @param index the entry's index in the log
  * @param term the term in which the entry was appended

@@ -25,8 +25,9 @@ public interface ExportSession {
     void acknowledge(ExportPosition position);
 
     /**
-     * Requests a snapshot of the current state. It arrives in log order, with the reason {@link SnapshotReason#REQUESTED}, unless a gap
-     * replaces it. Requests made before it arrives are merged. Taking a snapshot is cheap; reading it is not.
+     * Requests a snapshot of the current state. It arrives in log order, with the reason
+     * {@link SnapshotReason#REQUESTED}, unless a snapshot that skips entries takes its place. Requests made before it
+     * arrives are merged. Taking a snapshot is cheap; reading it is not.
      */
     void requestSnapshot();
 

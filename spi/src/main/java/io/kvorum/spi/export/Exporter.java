@@ -8,9 +8,10 @@ import java.util.List;
  * Receives committed entries in order, while its member is the leader.
  *
  * <p>A session consists of {@link #start}, then either {@link #resume} or {@link #snapshot}, then any number of calls to {@link #export}
- * and {@link #snapshot}, then {@link #flush} unless the session has failed, and finally {@link #stop}. These methods run one at a time on
- * the exporter's own lane, and may block. If one throws an exception, the server logs it, calls {@code stop}, and starts a new session
- * after a backoff.
+ * and {@link #snapshot}, then {@link #flush} unless the session has failed, and finally {@link #stop}. A session may
+ * also stop directly after {@code start}, for example if the member has lost its leadership. These methods run one at a
+ * time on the exporter's own lane, and may block. If one throws an exception, the server logs it, calls {@code stop},
+ * and starts a new session after a backoff.
  */
 public interface Exporter extends AutoCloseable {
     /**

@@ -1,6 +1,8 @@
 package io.kvorum.spi.export;
 
-/** Why an exporter receives a snapshot. Only {@link #REQUESTED} continues the entries delivered before it. */
+/**
+ * Why an exporter receives a snapshot. Only a {@link #REQUESTED} snapshot follows the delivered entries without a gap.
+ */
 public enum SnapshotReason {
     /** The exporter has no position. */
     NEW,

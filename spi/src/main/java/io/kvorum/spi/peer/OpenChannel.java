@@ -7,7 +7,7 @@ public enum OpenChannel {
     /** Lists the cluster's members. */
     MEMBERS("members"),
 
-    /** Reports the versions that a member knows. */
+    /** Reports the member's version and features, and the cluster version. */
     VERSION("version");
 
     private final String channel;

@@ -5,11 +5,14 @@ public enum LaneKind {
     /** On the path of client calls. Tasks never block; on small machines, such lanes share a thread. */
     CALLS,
 
-    /** Short housekeeping tasks, such as timeouts, on the same thread as the calls. They never block either. */
+    /**
+     * Short housekeeping tasks, such as timeouts. They never block, and on small machines share the thread of the
+     * {@link #CALLS} lanes.
+     */
     UPKEEP,
 
     /**
-     * Syncs a log, which calls wait for, on a dedicated thread. On small machines that thread also runs the
+     * Syncs a log on a dedicated thread; client calls wait for these syncs. On small machines that thread also runs the
      * {@link #CALLS} and {@link #UPKEEP} lanes while it has nothing to write, so that a single write wakes no other
      * thread.
      */

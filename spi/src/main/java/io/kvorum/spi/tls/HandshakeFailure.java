@@ -13,7 +13,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * Explains a failed TLS handshake to the operator. The JDK and native libraries use different messages and nest them in
- * exception causes. All TLS clients and servers use this class, so that the log reads the same with any TLS provider.
+ * exception causes. The transports and the client library use this class, so that the log reads the same with any TLS
+ * provider.
  */
 public final class HandshakeFailure {
     /** Matches an alert from the peer, in the formats of the JDK and of BoringSSL. */

@@ -33,7 +33,10 @@ final class Commits {
         }
     }
 
-    /** A commit writes each page twice, and two commits overlap, so one may take a quarter of the free space. */
+    /**
+     * A commit writes each page twice, and the previous commit may still be writing. The uncommitted changes must
+     * therefore fit in a quarter of the free space.
+     */
     private boolean outgrowsDisk(Generation generation) {
         long uncommitted = generation.uncommittedBytes();
         if (uncommitted < nextSpaceCheck) {

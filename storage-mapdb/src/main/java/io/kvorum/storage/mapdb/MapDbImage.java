@@ -18,7 +18,7 @@ import java.util.TreeMap;
 final class MapDbImage implements StorageImage {
     private static final int CHUNKS_PER_STEP = 16;
 
-    /** Enough for a few members that are sent different positions at once. */
+    /** Enough for a few members that receive different parts of the image at the same time. */
     private static final int CACHED_CHUNKS = 4;
 
     private final MapDbSnapshot snapshot;

@@ -14,8 +14,9 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * Copies the live rows in their stored form: large values stay compressed, as the records of their value files. Whole files would also
- * carry their dead space, and the receiver would have to read them again for the rows. Numbers are big-endian.
+ * Copies the live rows in their stored form: large values stay compressed, as the records of their value files. Copying
+ * whole files would also transfer their dead space, and the receiver would have to read them again for the rows.
+ * Numbers are big-endian.
  *
  * <pre>
  * image := chunk* end

@@ -36,7 +36,7 @@ final class ValueCollector {
     /** Defragmentation does not copy a file to gain less than this share of it. */
     private static final double DEFRAGMENT_DEAD_SHARE = 0.05;
 
-    /** Bytes that are relocated per acquisition of the writer lock, which takes well under a millisecond. */
+    /** Bytes that are relocated per acquisition of the writer lock. Such a batch takes well under a millisecond. */
     private static final int BATCH_BYTES = 128 << 10;
 
     /** Bytes that are relocated between two syncs, so that the log's syncs do not queue behind a whole file. */
@@ -76,7 +76,7 @@ final class ValueCollector {
         }
         try {
             if (storage.space().isLow()) {
-                // Files without live records go first: relocation may need their space.
+                // Delete the files without live records first: relocation may need their space.
                 reclaim(true);
             }
             if (relocateEmptiest()) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The backend's directory: stores in {@code gen-1}, {@code gen-2}, …, and a file {@code CURRENT} that names the active
- * one. Any others are left over from a crash, and are deleted at the next start.
+ * one. The other stores are temporary; if a crash leaves one behind, the next start deletes it.
  */
 final class Generations {
     private static final String CURRENT = "CURRENT";
@@ -108,7 +108,7 @@ final class Generations {
         Files.deleteIfExists(root.resolve(CURRENT_NEXT));
     }
 
-    /** Creates the directory for a new store, with a name that has not been allocated before. Thread-safe. */
+    /** Creates the directory for a new store, with a name that this instance has not allocated before. Thread-safe. */
     synchronized Path allocate() throws IOException {
         allocated = Math.max(allocated, current) + 1;
         Path directory = directory(allocated);

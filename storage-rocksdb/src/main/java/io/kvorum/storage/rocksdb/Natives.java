@@ -33,7 +33,10 @@ final class Natives {
         }
     }
 
-    /** RocksDB deletes the extracted file in a shutdown hook, which does not run when the process halts or is killed. */
+    /**
+     * Deletes the extracted file right after loading it. RocksDB would do so in a shutdown hook, which does not run
+     * when the process halts or is killed.
+     */
     private static void extractAndLoad() throws IOException {
         String chosen = System.getenv(DIRECTORY_VARIABLE);
         Path parent = Path.of(chosen == null || chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen);

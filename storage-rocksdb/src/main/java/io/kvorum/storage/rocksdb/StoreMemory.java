@@ -3,7 +3,10 @@ package io.kvorum.storage.rocksdb;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
 
-/** The native memory that all stores of one backend share. A backend has several stores while readers still use a replaced one. */
+/**
+ * The native memory that all stores of one backend share. Besides the current store, a backend can have checkpoints, a
+ * store being loaded, and replaced stores that still have readers.
+ */
 final class StoreMemory implements AutoCloseable {
     private final RocksDbSettings settings;
     private final Cache blocks;

@@ -88,8 +88,8 @@ final class StoreOptions implements AutoCloseable {
                 // The same for all levels, so that files of sequential keys move down without being rewritten
                 .setCompressionType(type(memory.settings().compression()));
         if (keyspace.size() == SizeClass.SMALL) {
-            // The other keyspaces have ascending keys, so their files do not overlap, and a Bloom filter would add
-            // nothing to the files' key ranges
+            // The other keyspaces have ascending keys, so their files do not overlap, and the key ranges select the
+            // file without a Bloom filter
             table.setFilterPolicy(own(new BloomFilter(BLOOM_BITS)));
         }
         return options.setTableFormatConfig(table);

@@ -26,7 +26,7 @@ final class StoreSizes {
         this.database = database;
     }
 
-    /** Bytes of all SST files, including obsolete ones that snapshots and cursors still pin. */
+    /** Bytes of all SST files, including obsolete ones that cursors still pin. */
     long all() {
         return property("rocksdb.total-sst-files-size");
     }

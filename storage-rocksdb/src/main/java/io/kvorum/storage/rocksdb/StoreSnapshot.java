@@ -10,7 +10,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.Snapshot;
 
-/** A point-in-time view of the rows. RocksDB retains overwritten and deleted rows until it is closed. */
+/** A point-in-time view of the rows. RocksDB retains overwritten and deleted rows until the snapshot is closed. */
 final class StoreSnapshot implements StorageSnapshot, StoreUser {
     private final Store store;
     private final RocksDB database;

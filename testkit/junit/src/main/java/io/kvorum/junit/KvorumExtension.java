@@ -46,7 +46,7 @@ public final class KvorumExtension implements BeforeAllCallback, BeforeEachCallb
     /**
      * Returns the cluster that was configured in code.
      *
-     * @throws IllegalStateException if no test is running
+     * @throws IllegalStateException if the cluster has not started yet, or is closed
      */
     public KvorumCluster cluster() {
         KvorumCluster present = running;

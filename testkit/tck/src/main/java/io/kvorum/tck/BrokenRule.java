@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Prefixes a failure with the violated rule and with advice on how to satisfy it. The rule's number comes from the
+ * Adds the violated rule, and advice on how to satisfy it, to a failure's message. The rule's number comes from the
  * test's name.
  */
 public final class BrokenRule implements TestExecutionExceptionHandler, AroundPropertyHook {

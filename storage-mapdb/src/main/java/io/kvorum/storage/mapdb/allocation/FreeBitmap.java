@@ -16,7 +16,7 @@ import org.mapdb.volume.Volume;
  * {@link #untouchedBytes}.
  *
  * <p>The bits are in 64-bit words, the lowest address in the lowest bit, in 1 MiB segments of the store itself. They are paged in and out
- * like the rows. A record that MapDB reserves but does not use lists the segments.
+ * like the rows. The segments are listed in a record that MapDB reserves but does not use.
  */
 final class FreeBitmap {
     private static final long SEGMENTS_RECID = CC.RECID_MAX_RESERVED;

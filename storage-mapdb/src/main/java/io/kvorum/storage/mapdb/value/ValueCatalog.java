@@ -16,8 +16,8 @@ import org.mapdb.Serializer;
  */
 public final class ValueCatalog {
     /**
-     * The name of the tree, which is part of the format. Releases that know only format 1 parse every name as a keyspace. They reject
-     * this one before they read a row, and print it.
+     * The name of the tree, which is part of the format. Releases that know only format 1 parse every name as a
+     * keyspace. They reject this name before they read a row, and show it to the operator.
      */
     public static final String NAME =
             "[this store is not damaged and the member need not be replaced: it has value files"

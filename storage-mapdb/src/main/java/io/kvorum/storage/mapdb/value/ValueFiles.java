@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The value files of a store, and how much of each is live. The heap holds a few numbers per file and nothing per value. A rebuilt tree
- * shares this object with the tree that it replaces.
+ * shares this object with the tree that it replaces, unless value files are disabled.
  *
  * <p>Methods marked "writer" need the storage's writer lock. All others are safe for any thread.
  */

@@ -23,7 +23,7 @@ final class ValueReaders {
     private boolean closed;
     private boolean discarded;
 
-    /** A file that readers opened after {@code epoch} cannot reach. */
+    /** A retired file. Readers that were opened after {@code epoch} cannot reach it. */
     private record Obsolete(ValueFile file, long epoch) {}
 
     /** @param onGarbage called when {@link #deleteUnused} may have work */
@@ -42,7 +42,10 @@ final class ValueReaders {
         return reader;
     }
 
-    /** Reports damage and returns the exception to throw. A reader closed during the read reports none: its files may be deleted. */
+    /**
+     * Reports damage and returns the exception to throw. Nothing is reported if the reader was closed during the read,
+     * because its files may have been deleted.
+     */
     StorageException report(ValueReader reader, StorageCorruptionException damage) {
         synchronized (this) {
             if (!readers.contains(reader)) {

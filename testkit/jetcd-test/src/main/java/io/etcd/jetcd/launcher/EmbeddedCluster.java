@@ -36,7 +36,7 @@ final class EmbeddedCluster implements EtcdCluster {
     /**
      * Returns a member, even a stopped one.
      *
-     * @throws IllegalStateException if the cluster was never started: its members have no addresses then
+     * @throws IllegalStateException if the cluster was never started, or is closed: its members have no addresses then
      */
     synchronized KvorumMember member(int number) {
         if (started == null) {

@@ -34,7 +34,7 @@ import java.util.function.BiConsumer;
  * the test has scripted, by default with immediate success. Thread-safe.
  */
 public final class ScriptedServices implements Kv {
-    /** The header of all responses. The cluster ID is negative as a Java long. */
+    /** The header of all KV and watch responses. The cluster ID is negative as a Java long. */
     public static final Header HEADER = new Header(-6345690297222715130L, 2, 3, 4);
 
     private final BlockingQueue<RequestContext> contexts = new LinkedBlockingQueue<>();

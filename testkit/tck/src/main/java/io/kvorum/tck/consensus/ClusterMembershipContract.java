@@ -206,7 +206,7 @@ abstract class ClusterMembershipContract {
         change(leader, new MembershipChange.Remove(leader.id()), "remove the leader");
         leader.crash(CrashLoss.NOTHING);
         ClusterMember present = cluster.awaitLeaderOtherThan(leader);
-        // Every member that it knows has been removed
+        // All peers that the restarting member knows have been removed
         away.restart();
         present.propose("for all");
         cluster.await(() -> away.machine().commandCount() == 1, "for the member that was down to catch up");

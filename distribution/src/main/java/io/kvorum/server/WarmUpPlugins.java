@@ -3,10 +3,12 @@ package io.kvorum.server;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Selects the plug-ins of the warm-up's member. A second instance of an unknown plug-in could write to the real member's database or take
@@ -14,44 +16,51 @@ import java.util.Optional;
  */
 final class WarmUpPlugins {
 
-    private static final String WITHOUT_LOG = "single";
-
-    /** The plug-ins that use nothing outside their member's directory. The first available one replaces an unlisted plug-in. */
-    private static final Map<Port, List<String>> SELF_CONTAINED = Map.of(
-            Port.CONSENSUS, List.of("raft", WITHOUT_LOG),
-            Port.WAL, List.of("memory", "file", "chronicle"),
-            Port.STORAGE, List.of("memory", "mapdb"));
+    /**
+     * The combinations of plug-ins that use nothing outside their member's directory, in order of preference. A member does not start
+     * unless its log and its storage are both persistent or both in memory.
+     */
+    private static final List<Map<Port, String>> SELF_CONTAINED = List.of(
+            Map.of(Port.CONSENSUS, "raft", Port.WAL, "memory", Port.STORAGE, "memory"),
+            Map.of(Port.CONSENSUS, "raft", Port.WAL, "file", Port.STORAGE, "mapdb"),
+            Map.of(Port.CONSENSUS, "raft", Port.WAL, "chronicle", Port.STORAGE, "mapdb"),
+            Map.of(Port.CONSENSUS, "single", Port.STORAGE, "memory"),
+            Map.of(Port.CONSENSUS, "single", Port.STORAGE, "mapdb"));
 
     private static final List<String> TRANSPORTS = List.of("grpc", "grpc-direct", "http");
 
     private WarmUpPlugins() {}
 
-    /** The settings that select them; empty if the member does not serve gRPC, or the class path lacks a substitute. */
+    /**
+     * The settings that select the available combination which shares the most plug-ins with the real member; empty if that member does not
+     * serve gRPC, or if no combination is on the class path.
+     */
     static Optional<Map<String, String>> settings(Collection<Part> selected, Collection<Part> onClassPath) {
-        String transports = String.join(",", present(TRANSPORTS, Port.CLIENT_TRANSPORT, selected));
+        String transports = TRANSPORTS.stream()
+                .filter(name -> contains(selected, Port.CLIENT_TRANSPORT, name))
+                .collect(Collectors.joining(","));
         if (!transports.startsWith("grpc")) {
             return Optional.empty();
         }
-        Map<String, String> settings = new HashMap<>(Map.of(Port.CLIENT_TRANSPORT.flag(), transports));
-        for (Map.Entry<Port, List<String>> candidates : SELF_CONTAINED.entrySet()) {
-            Port port = candidates.getKey();
-            List<String> available = present(candidates.getValue(), port, onClassPath);
-            if (available.isEmpty()) {
-                return Optional.empty();
-            }
-            List<String> own = present(available, port, selected);
-            settings.put(port.flag(), (own.isEmpty() ? available : own).get(0));
-        }
-        if (WITHOUT_LOG.equals(settings.get(Port.CONSENSUS.flag()))) {
-            settings.remove(Port.WAL.flag());
-        }
-        return Optional.of(settings);
+        return SELF_CONTAINED.stream()
+                .filter(combination -> shared(combination, onClassPath) == combination.size())
+                .sorted(Comparator.comparingLong(combination -> -shared(combination, selected)))
+                .findFirst()
+                .map(combination -> {
+                    Map<String, String> settings = new HashMap<>(Map.of(Port.CLIENT_TRANSPORT.flag(), transports));
+                    combination.forEach((port, name) -> settings.put(port.flag(), name));
+                    return settings;
+                });
     }
 
-    private static List<String> present(List<String> names, Port port, Collection<Part> parts) {
-        return names.stream()
-                .filter(name -> parts.stream()
-                        .anyMatch(part -> part.port() == port && part.name().equals(name)))
-                .toList();
+    private static long shared(Map<Port, String> combination, Collection<Part> parts) {
+        return combination.entrySet().stream()
+                .filter(plugin -> contains(parts, plugin.getKey(), plugin.getValue()))
+                .count();
+    }
+
+    private static boolean contains(Collection<Part> parts, Port port, String name) {
+        return parts.stream()
+                .anyMatch(part -> part.port() == port && part.name().equals(name));
     }
 }

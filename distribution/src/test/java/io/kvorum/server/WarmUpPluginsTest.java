@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WarmUpPluginsTest {
     private static final List<Part> ALL =
@@ -29,6 +31,20 @@ final class WarmUpPluginsTest {
         assertThat(WarmUpPlugins.settings(named("standby", "grpc-direct"), ALL))
                 .hasValue(Map.of(
                         "consensus", "raft", "wal", "memory", "storage", "memory", "client-transports", "grpc-direct"));
+    }
+
+    /** The first column lists the selected plug-ins without the optional ones, which this class path lacks. */
+    @ParameterizedTest
+    @CsvSource({"raft chronicle, chronicle", "raft file, file", "raft mapdb, file", "mapdb, file"})
+    void aPersistentLogOrStorageGetsAPersistentPartner(String selected, String wal) {
+        assertThat(WarmUpPlugins.settings(named((selected + " grpc").split(" ")), ALL))
+                .hasValue(Map.of("consensus", "raft", "wal", wal, "storage", "mapdb", "client-transports", "grpc"));
+    }
+
+    @Test
+    void aConsensusWithoutALogGetsNone() {
+        assertThat(WarmUpPlugins.settings(named("single", "mapdb", "grpc"), ALL))
+                .hasValue(Map.of("consensus", "single", "storage", "mapdb", "client-transports", "grpc"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kvorum.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.e2e.cluster.Clusters;
+import io.kvorum.server.process.ChosenParts;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
@@ -25,9 +26,18 @@ final class WarmUpIT {
     @ParameterizedTest
     @ValueSource(strings = {"", " --storage=memory --wal=memory --client-transports=grpc-direct"})
     void aServerThatNobodyCallsWarmsUpWithDataOfItsOwn(String plugins) {
+        assertWarmsUp((LONG_ENOUGH + plugins).split(" "));
+    }
+
+    @Test
+    void aServerWithAnOptionalStorageWarmsUpWithASubstitute() {
+        Path plugins = ChosenParts.pluginFolder("storage", "rocksdb").orElseThrow();
+        assertWarmsUp(LONG_ENOUGH, "--storage=rocksdb", "--plugin-dir=" + plugins);
+    }
+
+    private void assertWarmsUp(String... flags) {
         Path data = directory.resolve("default.etcd/member/warm-up");
-        try (ServerProcess server = ServerProcess.in(directory, (LONG_ENOUGH + plugins).split(" "))
-                        .start();
+        try (ServerProcess server = ServerProcess.in(directory, flags).start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             Await.until(() -> "warm-up begins\n" + server.log(), () -> Files.exists(data));
             Await.until(() -> "warm-up ends\n" + server.log(), () -> Files.notExists(data));

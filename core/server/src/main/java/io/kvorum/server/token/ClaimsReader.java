@@ -42,8 +42,9 @@ final class ClaimsReader implements Deserializer<Map<String, ?>> {
         }
         Map<String, Object> claims = new HashMap<>();
         content.forEach((name, value) -> {
-            // A null is an invalid time, which differs from an absent claim.
-            Object given = value == null ? "null" : value;
+            // A null differs from an absent claim. An empty list stands for it, because that is neither a time nor a
+            // user name.
+            Object given = value == null ? List.of() : value;
             claims.put(KNOWN_TO_LIBRARY.contains(name) ? HIDDEN + name : (String) name, given);
         });
         return claims;

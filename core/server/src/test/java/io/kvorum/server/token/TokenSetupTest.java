@@ -104,6 +104,7 @@ class TokenSetupTest {
                 "'revision':'7'|no|no|no",
                 "'revision':null|no|no|no",
                 "'exp':1800000000|no|no|no",
+                "'revision':7,'username':null|no|no|no",
                 "'revision':7,'username':5|no|no|no"
             })
     void r216_aTokenOfAnIssuerOfOnesOwnCountsAsInEtcd(String claims, String before, String now, String after)

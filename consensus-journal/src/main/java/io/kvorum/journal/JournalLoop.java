@@ -190,7 +190,7 @@ final class JournalLoop {
         signal.raise();
     }
 
-    /** Resigns the leadership, leaves the list of replicas, and fails all pending proposals and reads. Any thread but the journal's. */
+    /** Resigns the leadership, leaves the list of replicas, and fails all pending requests. Any thread but the journal's. */
     synchronized void stop() {
         if (stopped) {
             return;
@@ -208,7 +208,9 @@ final class JournalLoop {
         }
         journal.close();
         leadership.dropQueue(Optional.empty());
-        proposals.failAll(epoch -> true, new ProposalFailure.Unknown("the member is stopping"));
+        ProposalFailure stopping = new ProposalFailure.Unknown("the member is stopping");
+        proposals.failAll(epoch -> true, stopping);
+        leadership.transfer().abort(stopping);
         reads.fail(new ProposalFailure.NotLeader(Optional.empty()));
     }
 }

@@ -40,6 +40,12 @@ final class LeadershipTransfer {
         end(false, new ProposalFailure.NotLeader(leader));
     }
 
+    /** Fails the transfer, whether or not its handover has started. */
+    void abort(ProposalFailure failure) {
+        end(false, failure);
+        end(true, failure);
+    }
+
     /**
      * Completes or fails the transfer when the leader changes.
      *

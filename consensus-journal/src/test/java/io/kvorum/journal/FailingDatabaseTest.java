@@ -59,6 +59,20 @@ final class FailingDatabaseTest {
     }
 
     @Test
+    void aTransferThatWaitsForTheDatabaseFailsWhenTheMemberStops() {
+        SimulatedFactory factory = new SimulatedFactory(new SimulatedConnections(1));
+        ConsensusCluster cluster = new ConsensusCluster(1, factory, factory.earlyRelease());
+        cluster.found(3);
+        ClusterMember leader = cluster.awaitLeader();
+        var transfer = leader.consensus()
+                .transferLeadership(cluster.otherThan(leader).id())
+                .toCompletableFuture();
+        assertThat(transfer).isNotDone();
+        leader.stop();
+        assertThat(transfer).isCompletedExceptionally();
+    }
+
+    @Test
     void aFollowerThatReachesOnlyTheDatabaseReportsNoLeader() {
         SimulatedFactory factory = new SimulatedFactory(new SimulatedConnections(1));
         ConsensusCluster cluster = new ConsensusCluster(1, factory, factory.earlyRelease());

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /** Collects warnings without duplicates, and shows alarms with the names of their members. */
 final class Warnings {
-    private static final Pattern ALARM = Pattern.compile("memberID:(\\d+) alarm:(\\w+)\\s*");
+    /** The number of spaces between the fields depends on the build of etcd. */
+    private static final Pattern ALARM = Pattern.compile("memberID:(\\d+) +alarm:(\\w+)\\s*");
 
     private final List<Member> members;
     private final Set<String> alarms = new LinkedHashSet<>();

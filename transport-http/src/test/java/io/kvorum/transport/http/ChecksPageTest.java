@@ -82,6 +82,14 @@ class ChecksPageTest {
                         assertThat(((RangeRequest) request).getSerializable()).isTrue());
     }
 
+    /** Restarting a corrupt member does not repair it, so its liveness probe must not fail. */
+    @Test
+    void h95_aMemberThatRejectsReadsAsCorruptIsAlive() throws Exception {
+        node.services.onRange((request, reply) -> reply.fail(ErrorCode.CORRUPT.exception()));
+        assertThat(node.get("/livez").statusCode()).isEqualTo(200);
+        assertThat(node.get("/readyz").statusCode()).isEqualTo(503);
+    }
+
     @Test
     void h100_checksAreCounted() throws Exception {
         node.get("/readyz");

@@ -41,6 +41,8 @@ public final class OneKeyRead {
                     boolean works = failure.is(ErrorCode.USER_EMPTY)
                             || failure.is(ErrorCode.PERMISSION_DENIED)
                             || failure.is(ErrorCode.INVALID_AUTH_TOKEN);
+                    // A corrupt member rejects reads on purpose, and a restart would not repair it.
+                    works |= serializable && failure.is(ErrorCode.CORRUPT);
                     outcome.accept(works ? null : failure.text());
                 }));
     }

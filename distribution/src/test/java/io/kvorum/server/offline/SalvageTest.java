@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.answer.Rows;
+import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.server.Kvorum;
@@ -118,6 +119,52 @@ final class SalvageTest {
     }
 
     @Test
+    void theHistoryIsCompactedAtTheFirstRevisionAfterAHole() throws IOException {
+        Path damaged = copy();
+        damageARow(damaged);
+        salvage(damaged);
+        Map<Bytes, Bytes> now = WrittenMember.history(directory.resolve("new"));
+        long lastLost = truth.keySet().stream()
+                .filter(revision -> !now.containsKey(revision))
+                .mapToLong(revision -> revision.toByteBuffer().getLong())
+                .max()
+                .orElseThrow();
+        try (Kvorum server = Kvorum.embedded()
+                .dataDirectory(directory.resolve("new"))
+                .port(0)
+                .start()) {
+            String get = "get a --endpoints=" + server.clientEndpoint() + " --rev=";
+            assertThat(CommandRun.run(directory, "kvorumctl", get + lastLost).error())
+                    .contains("compacted");
+            assertThat(CommandRun.run(directory, "kvorumctl", get + (lastLost + 1))
+                            .status())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void droppingTheReadableRolesIsReportedIfOthersAreDamaged() throws IOException {
+        Path damaged = directory.resolve("damaged");
+        try (Kvorum server = Kvorum.embedded().dataDirectory(damaged).port(0).start();
+                EtcdClient client = EtcdClient.of(server.clientEndpoint())) {
+            // Enough roles to fill several pages.
+            for (int role = 100; role < 500; role++) {
+                client.auth()
+                        .roleAdd(AuthRoleAddRequest.newBuilder()
+                                .setName("role" + role + "x".repeat(200))
+                                .build());
+            }
+        }
+        // A restart empties the storage's journal, which would repair the damage.
+        serve(damaged);
+        damageARow(damaged, "role300x");
+        assertThat(salvage(damaged).losses())
+                .extracting(loss -> loss.sentence())
+                .containsOnlyOnce("some users or roles")
+                .anyMatch(sentence -> sentence.contains("because of --without-users"));
+    }
+
+    @Test
     void anOlderSnapshotHasTheRowsThatCannotBeRead() throws IOException {
         Path damaged = copy();
         String before;
@@ -145,16 +192,19 @@ final class SalvageTest {
 
     /** There, and with it others of its page; the log, which has them too, is deleted. */
     private static void damageARow(Path data) throws IOException {
+        damageARow(data, "value 150 of 400");
+    }
+
+    private static void damageARow(Path data, String content) throws IOException {
         delete(data.resolve("member").resolve("wal"));
         Path rows;
         try (Stream<Path> all = Files.walk(data)) {
             rows = all.filter(file -> file.endsWith("data")).findFirst().orElseThrow();
         }
-        int place = new String(Files.readAllBytes(rows), StandardCharsets.ISO_8859_1).indexOf("value 150 of 400");
-        try (RandomAccessFile bytes = new RandomAccessFile(rows.toFile(), "rw")) {
-            bytes.seek(place);
-            bytes.write(new byte[10]);
-        }
+        // Free pages may hold older copies of the row.
+        String pages = Files.readString(rows, StandardCharsets.ISO_8859_1);
+        assertThat(pages.contains(content)).as("the row is in the file").isTrue();
+        Files.writeString(rows, pages.replace(content, "\0".repeat(content.length())), StandardCharsets.ISO_8859_1);
     }
 
     @Test

@@ -37,7 +37,8 @@ final class Losses {
             losses.all.add(Loss.of("v2", "keys and users of the v2 API, which snapshots do not contain"));
         }
         losses.addEntries(plan, log, member);
-        return losses.all;
+        // The holes of a keyspace other than the history all have the same description.
+        return losses.all.stream().distinct().toList();
     }
 
     private void addRows(Hole hole, String exceptClause) {

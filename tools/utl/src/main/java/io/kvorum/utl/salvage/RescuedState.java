@@ -148,13 +148,15 @@ final class RescuedState implements FirstState {
             new AppliedRow(Math.max(1, plan.from()), 1, 0).write(batch);
         }
         // Mark a history with holes as compacted, so that clients can neither read nor watch it.
-        long lost = plan.base() == Plan.Base.STORAGE ? storage.lastLostRevision() : 0;
-        if (lost > compacted(target)) {
-            MvccStore.writeCompaction(batch, lost, -1);
+        long readableFrom = plan.base() == Plan.Base.STORAGE ? storage.firstRevisionAfterHoles() : 0;
+        if (readableFrom > compacted(target)) {
+            MvccStore.writeCompaction(batch, readableFrom, -1);
         }
         // With only some of the users and roles, the replay would deny requests that were originally permitted.
         if (!withUsers && plan.base() == Plan.Base.STORAGE) {
-            USERS.stream().filter(storage::lacks).forEach(users -> deleteAll(target, users, KeyRange.ALL, batch));
+            USERS.stream()
+                    .filter(storage::lacks)
+                    .forEach(users -> leftUsersOut |= deleteAll(target, users, KeyRange.ALL, batch));
         }
         if (kept.isEmpty()) {
             NewHistory.forgetRemovedMembers(target, batch);

@@ -76,16 +76,22 @@ record StorageEvidence(
                 .anyMatch(users -> lacks(users) && !userSwitches.contains(users));
     }
 
-    /** The newest revision that may have lost data; 0 if the history is intact. */
-    long lastLostRevision() {
-        long last = 0;
+    /** The first whole revision after the last hole, or the newest revision if no whole one follows it; 0 if the history has no holes. */
+    long firstRevisionAfterHoles() {
+        long first = 0;
         for (Hole hole : holes) {
             if (hole.keyspace().equals(EngineRows.KEYS)) {
-                Bytes before = hole.before();
-                last = Math.max(last, before == null ? newestRevision : Math.max(1, revision(before) - 1));
+                Bytes next = hole.before();
+                first = Math.max(first, next == null ? newestRevision : firstWholeRevision(next));
             }
         }
-        return last;
+        return Math.min(first, newestRevision);
+    }
+
+    /** The revision of a row, or the next revision if earlier changes of the row's transaction precede the row. */
+    private static long firstWholeRevision(Bytes key) {
+        boolean startsTransaction = key.toByteBuffer().getLong(REVISION_BYTES - Long.BYTES) == 0;
+        return revision(key) + (startsTransaction ? 0 : 1);
     }
 
     static long revision(Bytes key) {

@@ -40,8 +40,9 @@ final class MemberLeave {
     static Command command() {
         return new Command("leave", "[<member>...] [options]", "Transfers leadership if needed, then removes members")
                 .describe("Removes members from the cluster, after transferring leadership if needed."
-                        + " A member is given by name or hexadecimal ID. The default is the member at the single"
-                        + " endpoint. Retries until --command-timeout expires while the cluster has no leader or"
+                        + " A member is given by name or hexadecimal ID. Without an argument, --endpoints must name"
+                        + " one endpoint, and the member at that endpoint leaves."
+                        + " Retries until --command-timeout expires while the cluster has no leader or"
                         + " rejects the change as unsafe. Never removes the last voting member.")
                 .with(Flag.bool("ignore-missing", "succeed if a member is not in the cluster"))
                 .ours()

@@ -88,12 +88,12 @@ public final class Catalogue {
                     .letter('w'),
             Flag.bool(
                     "hex",
-                    "print hexadecimal keys and values with -w simple, and hexadecimal IDs with -w fields or, for member commands, -w json"),
+                    "print in hexadecimal: keys and values with -w simple, IDs with -w fields, and the IDs of member commands with -w json"),
             duration("dial-timeout", "2s", "timeout for establishing a connection"),
             duration(
                     "command-timeout",
                     "5s",
-                    "timeout for short-running commands, excluding the dial timeout; does not apply to txn, user, role, lease list and lease timetolive, or by default to snapshot save"),
+                    "timeout for short-running commands, including the time to connect; does not apply to txn, user, role, lease list, lease timetolive and lease keep-alive, or by default to snapshot save"),
             duration("keepalive-time", "2s", "idle time after which a keepalive ping is sent; raised to 5s if lower"),
             duration("keepalive-timeout", "6s", "timeout for the response to a keepalive ping"),
             Flag.number("max-request-bytes", "maximum request size in bytes; 0 means 2 MiB"),

@@ -71,7 +71,9 @@ public final class ArchiveCommand {
                                         Flag.string("storage", "storage plug-in of the new member, if not the default"),
                                         Flag.string(
                                                 "wal", "write-ahead log plug-in of the new member, if not the default"),
-                                        temporary)
+                                        Flag.string(
+                                                "temp-dir",
+                                                "directory with space for the state that --before-delete-of replays; defaults to the system's temporary directory"))
                                 .with(RestoreDestination.flags())
                                 .runs(OpenArchive.action(ArchiveRestore::run)),
                         new Command("verify", ARCHIVE, "Replays every timeline and checks the stored state hashes")

@@ -37,7 +37,8 @@ public final class Promote implements Action {
                         Copies the data of a stopped standby into the data directory of a new cluster's first member. The standby's
                         directory is not modified. Make sure that the old cluster stays down.
                           kvorumutl promote standby.etcd --output=promoted.etcd --revision=4711
-                        With --revision, revisions continue and watches resume. With --force, writes may have been lost, so the
+                        Either --revision or --force is required. With --revision, the new cluster continues from the standby's
+                        revision, so clients can resume their watches. With --force, writes may have been lost, so the
                         revision is increased by one billion and marked as compacted, which makes clients list their keys again.""")
                 .with(NewMember.flags())
                 .with(

@@ -26,8 +26,8 @@ public final class PartSettings {
     public static final ConfigKey<String> INTERCEPTORS = ConfigKey.text(
             "interceptors",
             "",
-            "Interceptors, comma-separated, in the order in which they see a call. Those enabled only by their own"
-                    + " settings come first.");
+            "Interceptors, comma-separated, in the order in which they see a call. An interceptor that is not listed"
+                    + " here, but is enabled by a setting such as --rate-limits, runs before the listed ones.");
     public static final ConfigKey<String> AUTHENTICATORS = ConfigKey.text(
             "authenticators", "", "Authenticators, comma-separated, in the order in which they are tried.");
     public static final ConfigKey<String> EXPORTERS = ConfigKey.text("exporters", "", "Exporters, comma-separated.");

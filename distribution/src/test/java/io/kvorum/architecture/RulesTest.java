@@ -68,8 +68,8 @@ final class RulesTest {
         StringBuilder page = new StringBuilder("""
             # Rules that no test names
 
-            Written by `RulesTest`. Kvorum follows some of these rules, and other tests cover them indirectly;
-            [compatibility.md](../compatibility.md) lists what Kvorum supports.
+            Written by `RulesTest`. Some of these rules also apply to Kvorum and are tested indirectly, by tests that do not name them.
+            [compatibility.md](../compatibility.md) lists what Kvorum supports. A range may span IDs that are not in use.
             """);
         defined().forEach((name, rules) -> {
             long untested =

@@ -203,7 +203,7 @@ public final class PluginReport implements Callable<Integer> {
         return word.matches("[\\w=.,:/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** The checks start many members. If this fails, they only start more slowly. */
+    /** The cache speeds up the many members that the checks start. Without it, they only start more slowly. */
     private void prepareStartupCache() throws IOException {
         console.println("Preparing the server's startup cache");
         ProgramRun prepare = ProgramRun.of(List.of(launcher.toString(), "prepare"));

@@ -62,7 +62,7 @@ record ServiceWiring(
         HashMeters hashMeters,
         NodeStatisticsService statistics) {
 
-    /** @param data whether the calls read or write stored data */
+    /** @param data whether the calls are refused while this member is marked corrupt */
     CallGate calls(boolean data) {
         return new CallGate(core.self, cluster(), core.leader, core.callers, gate, data);
     }

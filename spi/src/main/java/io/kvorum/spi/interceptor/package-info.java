@@ -1,5 +1,5 @@
 /**
- * Interceptors see every client call before its service does, whichever transport it arrived on. They let it proceed or refuse it,
+ * Interceptors see a client call before its service does, whichever transport it arrived on. A few calls, such as those for statistics, are not intercepted. They let it proceed or refuse it,
  * and can observe how it ends.
  *
  * <table>

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** One member's peer transport, over a {@link Network} that drops and delays messages on demand. Thread-safe. */
 final class NetworkedPeers implements PeerTransport {
-    /** The maximum number of delayed messages in flight; more are dropped, as in a real network. */
+    /** The capacity of the lane for delayed messages that are due. If it is full, they wait longer. */
     private static final int DELAYED_MAX = 10_000;
 
     private final String name;

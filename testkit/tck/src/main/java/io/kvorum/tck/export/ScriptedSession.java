@@ -35,8 +35,8 @@ final class ScriptedSession implements ExportSession {
     /**
      * Creates a session that has not started.
      *
-     * @param acknowledged the index that the member knows; 0 for none
-     * @param onAcknowledged gets each index that the exporter acknowledges or returns from {@code start}
+     * @param acknowledged the last acknowledged index that the member has recorded; 0 for none
+     * @param onAcknowledged gets each index that the exporter acknowledges, and the first one that it returns from {@code start}
      */
     ScriptedSession(Exporter exporter, long term, long acknowledged, LongConsumer onAcknowledged) {
         this.exporter = exporter;

@@ -8,7 +8,7 @@ import io.kvorum.cli.output.View;
 import java.util.List;
 
 /**
- * The responses of several servers, in all formats: a line, an object, a paragraph or a row for each.
+ * The responses of several servers: for each, a line (simple), an object (json), a paragraph (fields) or a row (table).
  *
  * @param <A> a response, with its endpoint
  */

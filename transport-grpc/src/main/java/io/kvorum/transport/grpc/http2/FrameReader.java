@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /**
  * Splits a client's bytes into frames. Frames are parsed in place, in an array that all connections of an event loop share; each connection
- * keeps only the start of an incomplete frame. Event loop only.
+ * keeps only an incomplete frame or header block. Event loop only.
  */
 final class FrameReader {
     /** Large enough for one read from the socket plus the remainder of the previous read. */

@@ -5,6 +5,8 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageSnapshot;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -17,7 +19,11 @@ final class StoreSnapshot implements StorageSnapshot, StoreUser {
     private final Snapshot snapshot;
     private final ReadOptions reading;
     private final long bytes;
-    private volatile boolean freed;
+
+    /** Readers hold the read lock, so that a close on another thread cannot free memory that they use. */
+    private final ReadWriteLock reads = new ReentrantReadWriteLock();
+
+    private boolean freed;
 
     /** To be called between {@link Store#enter} and {@link Store#leave}. */
     StoreSnapshot(Store store, RocksDB database) {
@@ -31,10 +37,16 @@ final class StoreSnapshot implements StorageSnapshot, StoreUser {
 
     private void require() {
         store.require();
+        reads.readLock().lock();
         if (freed) {
-            store.leave();
+            leave();
             throw new IllegalStateException("the snapshot is closed");
         }
+    }
+
+    private void leave() {
+        reads.readLock().unlock();
+        store.leave();
     }
 
     @Override
@@ -43,7 +55,7 @@ final class StoreSnapshot implements StorageSnapshot, StoreUser {
         try {
             return store.get(keyspace, key, reading);
         } finally {
-            store.leave();
+            leave();
         }
     }
 
@@ -53,7 +65,7 @@ final class StoreSnapshot implements StorageSnapshot, StoreUser {
         try {
             return store.scan(keyspace, range, descending, limit, new StoreCursor.Reading(snapshot, true));
         } finally {
-            store.leave();
+            leave();
         }
     }
 
@@ -64,9 +76,14 @@ final class StoreSnapshot implements StorageSnapshot, StoreUser {
 
     @Override
     public void free() {
-        freed = true;
-        reading.close();
-        database.releaseSnapshot(snapshot);
+        reads.writeLock().lock();
+        try {
+            freed = true;
+            reading.close();
+            database.releaseSnapshot(snapshot);
+        } finally {
+            reads.writeLock().unlock();
+        }
     }
 
     @Override

@@ -2,6 +2,6 @@ package io.kvorum.storage.rocksdb;
 
 /** Holds native memory of an open store. */
 interface StoreUser {
-    /** Frees the memory. The store calls it once, while no other native call is in progress for this user. */
+    /** Frees the memory. The store calls it once. A user that several threads share must wait for their native calls. */
     void free();
 }

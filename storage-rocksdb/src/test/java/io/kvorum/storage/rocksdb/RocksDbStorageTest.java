@@ -24,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,28 @@ final class RocksDbStorageTest {
 
     private StorageBackend open() {
         return SampleStorage.open(runtime, home.resolve("store"));
+    }
+
+    @Test
+    void aSnapshotCanBeClosedWhileAnotherThreadReadsIt() {
+        try (StorageBackend storage = open()) {
+            for (int round = 0; round < 1_000; round++) {
+                SampleStorage.name(storage, "before");
+                StorageSnapshot snapshot = storage.snapshot();
+                SampleStorage.name(storage, "after");
+                CompletableFuture<Void> reading = new CompletableFuture<>();
+                CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> assertThatThrownBy(() -> {
+                            reading.complete(null);
+                            while (Bytes.utf8("before").equals(snapshot.get(SampleStorage.FACTS, SampleStorage.NAME))) {
+                                Thread.onSpinWait();
+                            }
+                        })
+                        .hasMessage("the snapshot is closed"));
+                Await.result(reading);
+                snapshot.close();
+                Await.result(reader);
+            }
+        }
     }
 
     @Test

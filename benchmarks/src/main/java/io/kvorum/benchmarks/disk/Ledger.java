@@ -72,7 +72,10 @@ final class Ledger {
                 .map(Object::toString);
     }
 
-    /** Compares a linearizable read of all keys with the writes. No write may have been acknowledged since that read began. */
+    /**
+     * Compares a linearizable read of all keys with the writes. Requires that no write has been acknowledged since that
+     * read began.
+     */
     synchronized void verify(RangeResponse all) throws Violation {
         Map<String, KeyValue> found = new TreeMap<>();
         all.getKvsList().forEach(row -> found.put(row.getKey().toStringUtf8(), row));

@@ -26,7 +26,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Measures the candidates beside the baseline, in alternating rounds. A failed request or a wrong result is a fault. */
+/**
+ * Measures the candidates beside the baseline, in alternating rounds. A failed request or a wrong result is a fault if
+ * it comes from a candidate; from the baseline, it aborts the check.
+ */
 public final class PerformanceCheck implements Check {
     private static final int DEFAULT_ROUNDS = 3;
     private static final Duration DEFAULT_TIME = Duration.ofMinutes(8);

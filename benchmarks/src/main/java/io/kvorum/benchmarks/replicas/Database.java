@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A PostgreSQL on this machine, reached through {@code psql}. */
 record Database(String address, String name, String user) {
-    /** Totals at one moment. A member runs each statement in a transaction of its own. */
+    /** Totals at one moment. Statements are counted as commits, because a member runs each in its own transaction. */
     record Load(long nanoseconds, long statements, double cpuSeconds) {}
 
     String jdbcUrl() {

@@ -74,7 +74,10 @@ final class Session implements ExportSession {
         return snapshotRequested.get();
     }
 
-    /** The position after the last entry or snapshot passed to the exporter; its index is -1 before the first. */
+    /**
+     * The position after the last entry or snapshot passed to the exporter, or the position at which it resumed; the
+     * index is -1 until there is one.
+     */
     ExportPosition delivered() {
         return delivered;
     }

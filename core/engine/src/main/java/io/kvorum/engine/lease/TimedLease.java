@@ -33,7 +33,7 @@ public final class TimedLease extends LeaseRecord {
     /** Nanoseconds since the clock's origin, never negative; or {@link #NONE}, or {@link #CLAIMED}. */
     private volatile long deadline = NONE;
 
-    /** The lease's key in the deadline heap, and whether it is in that heap. Lease lane only. */
+    /** The time by which the deadline heap orders this lease, and whether it is in that heap. Lease lane only. */
     private long checkAt;
 
     private boolean awaited;

@@ -11,7 +11,7 @@ final class LocalLocks {
     private final ConcurrentMap<String, Entry> entries = new ConcurrentHashMap<>();
     private final Function<String, DistributedReentrantLock> factory;
 
-    /** @param users holds and pending acquisitions */
+    /** @param users the number of holds plus the number of pending acquisitions */
     private record Entry(DistributedReentrantLock lock, int users) {}
 
     LocalLocks(Function<String, DistributedReentrantLock> factory) {

@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
  *
  * @param revision of the extracted keys; 0 if a deletion was searched for and none was found
  * @param milliseconds the time of the last entry that was replayed
- * @param endRevision the newest revision of the timeline
+ * @param endRevision the newest known revision of the history that the timeline belongs to
  * @param deletions empty unless a deletion was searched for
  */
 public record ArchiveExtract(long revision, long milliseconds, long endRevision, Deletions deletions) {

@@ -21,7 +21,7 @@ final class Comparison {
         this.target = target;
     }
 
-    /** @param isExact whether to reject lease comparisons, on which etcdctl exits without a message (T11) */
+    /** @param isExact whether to reject lease comparisons, on which etcdctl panics (T11) */
     static Compare parse(String line, boolean isExact) {
         int bracket = line.indexOf('(');
         if (bracket < 0) {

@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -362,7 +363,9 @@ abstract class QueueRecipesContract extends EverydayCallsContract {
     }
 
     @Test
+    @Tag("slow")
     void etcdctlSharesTheQueuesOfLocksAndElections(@TempDir Path directory) throws InterruptedException {
+        Programs.require("etcdctl"); // before the lock is taken: a skipped test would never release it
         Ownership held = lock().lock();
         try (ChildProcess waiter = etcdctl(directory, "lock", name)) {
             Entry<String, String> theirs = awaitQueue(client, name, 2).get(1);

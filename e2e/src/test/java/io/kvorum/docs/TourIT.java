@@ -19,7 +19,6 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tour of one member shows what its commands print, and the embedded server of docs/embedding.md answers. */
-@Tag("smoke")
 final class TourIT {
     private static final Page TOUR = Page.of("docs/tour.md");
 
@@ -49,6 +48,7 @@ final class TourIT {
     }
 
     @Test
+    @Tag("smoke")
     void theEmbeddedServerAnswers() throws Exception {
         PrintStream console = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();

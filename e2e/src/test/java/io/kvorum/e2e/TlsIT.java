@@ -2,6 +2,8 @@ package io.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.client.EtcdClient;
+import io.kvorum.client.TlsOptions;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
@@ -10,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -126,6 +129,20 @@ class TlsIT {
 
     @Test
     @Tag("smoke")
+    void aClientWithACertificateIsServed() {
+        TlsOptions tls = TlsOptions.usual()
+                .withAuthorities(file("ca.pem"))
+                .withCertificate(file("alice.pem"), file("alice-key.pem"));
+        try (EtcdClient client = EtcdClient.to(List.of("https://127.0.0.1:" + port))
+                .tls(tls)
+                .timeout(Duration.ofSeconds(90))
+                .build()) {
+            client.put("foo", "bar");
+            assertThat(client.get("foo")).contains("bar");
+        }
+    }
+
+    @Test
     void h2_curlIsServedByHttp2AndHttp11AndThroughASocketOfTheFileSystem() {
         String url = "https://127.0.0.1:" + port;
         String version = "{\"etcdserver\":\"3.7.1\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}";

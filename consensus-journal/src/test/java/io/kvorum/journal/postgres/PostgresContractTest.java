@@ -7,8 +7,10 @@ import io.kvorum.tck.consensus.RealTimeConsensusContract;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** A member on a real database keeps the rules that every algorithm keeps. */
+@Tag("slow")
 final class PostgresContractTest extends RealTimeConsensusContract {
     private static RealPostgres postgres;
 

@@ -25,11 +25,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a journal promises to members, and what an operator reads who has set it up wrongly. */
+@Tag("slow")
 final class PostgresJournalTest {
     private static final ConsensusFactory FACTORY =
             new JournalPlugin().consensusFactories().get(0);

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -52,10 +51,10 @@ final class LauncherIT {
     void bytesAndPipesAreThoseOfTheShell() throws Exception {
         try (EmbeddedServers servers = new EmbeddedServers()) {
             String endpoints = " --endpoints=" + servers.inMemory().clientEndpoint() + " ";
-            String line = PROGRAM + " put k \"$(printf 'é\\377?')\"" + endpoints + "&& " + PROGRAM + " get k --hex"
-                    + endpoints + "&& " + PROGRAM + " get --prefix ''" + endpoints + "| true";
-            List<String> command = new ArrayList<>(List.of("bash", "-c", line));
-            assertThat(run(command.toArray(String[]::new)).output()).isEqualTo("OK\n\\x6b\n\\xc3\\xa9\\xff\\x3f\n");
+            String line = "\"$0\" put k \"$(printf '\\303\\251\\377?')\"" + endpoints + "&& \"$0\" get k --hex"
+                    + endpoints + "&& \"$0\" get --prefix ''" + endpoints + "| true";
+            assertThat(run("sh", "-c", line, PROGRAM.toString()).output())
+                    .isEqualTo("OK\n\\x6b\n\\xc3\\xa9\\xff\\x3f\n");
         }
     }
 
@@ -64,17 +63,20 @@ final class LauncherIT {
         for (String arguments : List.of(
                 "put k", "put k --from-file=-", "put k --from-file=/dev/stdin", "user add u --interactive=false")) {
             Result result = run(
-                    "bash",
+                    "sh",
                     "-c",
-                    PROGRAM + " --endpoints=127.0.0.1:" + ServerProcess.freePort() + " " + arguments + " <&-");
+                    "\"$0\" --endpoints=127.0.0.1:" + ServerProcess.freePort() + " " + arguments + " <&-",
+                    PROGRAM.toString());
             assertThat(result.status()).as(result.output()).isEqualTo(128);
         }
     }
 
     @Test
     void theServerExplainsALatin1FileName() throws Exception {
-        String line = PROGRAM.resolveSibling("kvorum") + " --print-config --config-file=$'caf\\351.yml'";
-        assertThat(run("bash", "-c", line).output()).contains("argument 2 is not valid UTF-8");
+        String line = "\"$0\" --print-config --config-file=\"$(printf 'caf\\351.yml')\"";
+        assertThat(run("sh", "-c", line, PROGRAM.resolveSibling("kvorum").toString())
+                        .output())
+                .contains("argument 2 is not valid UTF-8");
     }
 
     /** No class of a server: a command must not wait for what it does not need. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +191,7 @@ final class FormerLayoutTest {
     }
 
     @Test
+    @Tag("slow")
     void aMountedDiskIsUsedWhereItIs() throws IOException {
         Files.move(data.resolve("storage/CURRENT"), parent.resolve("kept"));
         try (SmallDisk disk = SmallDisk.mount(data.resolve("storage"), 1)) {

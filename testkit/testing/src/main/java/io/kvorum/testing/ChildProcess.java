@@ -158,14 +158,15 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Sends a signal. Requires the {@code kill} program, so it does not work on Windows.
+     * Sends a signal. Requires a POSIX shell, so it does not work on Windows.
      *
      * @param name the signal's name without SIG, such as STOP or CONT
      * @throws IllegalStateException if sending fails, for example because the process has exited
      */
     public void signal(String name) {
         try {
-            Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid()))
+            // The shell has kill built in; minimal images lack the program.
+            Process kill = new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-" + name, Long.toString(pid()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();

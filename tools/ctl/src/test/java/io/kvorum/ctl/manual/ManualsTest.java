@@ -1,6 +1,7 @@
 package io.kvorum.ctl.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,12 +32,19 @@ final class ManualsTest {
     @TempDir
     Path directory;
 
-    @Test
-    void pagesAreWholeAndWithoutWarnings() throws Exception {
+    private Path program;
+    private Path server;
+
+    @BeforeEach
+    void writePages() throws Exception {
         Path settings = Files.writeString(directory.resolve("settings.md"), SETTINGS);
         Manuals.main(new String[] {directory.toString(), settings.toString(), "1.2", "2026-01-01T00:00:00Z"});
-        Path program = directory.resolve("man1/kvorumctl.1");
-        Path server = directory.resolve("man8/kvorum.8");
+        program = directory.resolve("man1/kvorumctl.1");
+        server = directory.resolve("man8/kvorum.8");
+    }
+
+    @Test
+    void pagesAreWhole() throws Exception {
         assertThat(Files.readString(program))
                 .startsWith(".TH KVORUMCTL 1 2026-01-01 \"Kvorum 1.2\" Kvorum\n")
                 .contains(".SS \"alarm list\"\n")
@@ -44,19 +54,21 @@ final class ManualsTest {
                 .contains("A setting is a flag (\\-\\-name=n1), or a variable.\n")
                 .contains(".TP\n.B \\-\\-name=text\nName, for people. Default: default.\n")
                 .contains(".TP\n.B \\-\\-mode=a | b\nOne of <two>.\n");
+    }
+
+    @Test
+    @Tag("slow")
+    void formattersHaveNoWarnings() throws Exception {
         for (Path page : List.of(program, server)) {
             assertThat(warnings("mandoc", "-Tlint", page.toString())).isEmpty();
             assertThat(warnings("groff", "-man", "-ww", "-z", page.toString())).isEmpty();
         }
     }
 
-    /** What a program says; nothing where it is not installed. */
     private static String warnings(String... command) throws Exception {
         boolean isThere = Stream.of(System.getenv("PATH").split(":"))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, command[0])));
-        if (!isThere) {
-            return "";
-        }
+        assumeTrue(isThere, command[0] + " is not installed");
         Process process = new ProcessBuilder(new ArrayList<>(List.of(command)))
                 .redirectErrorStream(true)
                 .start();

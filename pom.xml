@@ -105,7 +105,7 @@
     <!-- The test tiers (CONTRIBUTING.md), as JUnit tag expressions for *Test and *IT. The profiles below change them -->
     <kvorum.tags.all>any() | none()</kvorum.tags.all>
     <kvorum.tags.unit>!slow</kvorum.tags.unit>
-    <kvorum.tags.integration>smoke | ${kvorum.tags.failures} | ${kvorum.tags.packages}</kvorum.tags.integration>
+    <kvorum.tags.integration>(smoke | ${kvorum.tags.failures} | ${kvorum.tags.packages}) &amp; !variant</kvorum.tags.integration>
     <kvorum.tags.failures>smoke</kvorum.tags.failures>
     <kvorum.tags.packages>smoke</kvorum.tags.packages>
 
@@ -1191,7 +1191,7 @@
       <properties>
         <kvorum.tags.unit>slow</kvorum.tags.unit>
         <kvorum.test.quiet>false</kvorum.test.quiet>
-        <kvorum.tags.integration>!smoke</kvorum.tags.integration>
+        <kvorum.tags.integration>!smoke | variant</kvorum.tags.integration>
         <kvorum.duplicates.phase>verify</kvorum.duplicates.phase>
       </properties>
     </profile>

@@ -16,14 +16,11 @@
   <properties>
     <kvorum.failures.long>false</kvorum.failures.long>
     <kvorum.packages>false</kvorum.packages>
-    <kvorum.variants.skip>true</kvorum.variants.skip>
-    <!-- The suites that every storage, log and consensus must pass -->
-    <kvorum.suites.engine>JetcdIT,GoClientIT,KubernetesIT,BackupIT,KillIT,FailuresIT,LargeRequestIT,ClusterTranscriptsIT</kvorum.suites.engine>
-    <!-- The suites that every gRPC transport must pass -->
-    <kvorum.suites.transport>JetcdIT,GoClientIT,KubernetesIT,EveryCallIT,HttpIT,TlsIT,OddRequestsIT,SmallMemoryIT,EtcdMetricsIT,EtcdctlTranscriptsIT,ClientMemoryIT,Http2FloodsIT</kvorum.suites.transport>
+    <!-- Where the *IT classes keep their data. CI names a tmpfs, so that one class does not wait for the syncs of another -->
+    <kvorum.e2e.tmpdir>${java.io.tmpdir}</kvorum.e2e.tmpdir>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Most tests here wait for servers more than they compute: two classes at a time -->
+    <!-- Most tests here wait for servers more than they compute: two classes at a time, and four in the full tier -->
     <kvorum.e2e.forks>2</kvorum.e2e.forks>
   </properties>
 
@@ -320,6 +317,16 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- Embedded members get the thread layout of most servers, as processes do from MachineKind -->
+          <argLine>${kvorum.test.jvm} ${kvorum.test.compiler} -XX:ActiveProcessorCount=8 "-Djava.io.tmpdir=${kvorum.e2e.tmpdir}"</argLine>
+          <!-- The longest classes, in the packages docs and e2e.alternative, start first. Methods keep JUnit's order -->
+          <runOrder>alphabetical</runOrder>
+          <properties>
+            <configurationParameters>
+              ${kvorum.test.limits}
+              junit.jupiter.testmethod.order.default=
+            </configurationParameters>
+          </properties>
           <forkCount>${kvorum.e2e.forks}</forkCount>
           <systemPropertyVariables>
             <kvorum.testing.ports>1${surefire.forkNumber}000-1${surefire.forkNumber}999</kvorum.testing.ports>
@@ -330,72 +337,6 @@
             <kvorum.packages>${kvorum.packages}</kvorum.packages>
           </systemPropertyVariables>
         </configuration>
-        <!-- The full tier repeats some suites with each plug-in that is not a default -->
-        <executions>
-          <execution>
-            <id>grpc-direct</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <skip>${kvorum.variants.skip}</skip>
-              <test>${kvorum.suites.transport}</test>
-              <groups>${kvorum.tags.all}</groups>
-              <reportNameSuffix>grpc-direct</reportNameSuffix>
-              <systemPropertyVariables>
-                <kvorum.testing.client-transports>grpc-direct,http</kvorum.testing.client-transports>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>rocksdb</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <skip>${kvorum.variants.skip}</skip>
-              <test>${kvorum.suites.engine}</test>
-              <groups>${kvorum.tags.all}</groups>
-              <reportNameSuffix>rocksdb</reportNameSuffix>
-              <systemPropertyVariables>
-                <kvorum.testing.storage>rocksdb</kvorum.testing.storage>
-                <kvorum.failures.long>false</kvorum.failures.long>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>ratis</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <skip>${kvorum.variants.skip}</skip>
-              <test>${kvorum.suites.engine}</test>
-              <groups>${kvorum.tags.all}</groups>
-              <reportNameSuffix>ratis</reportNameSuffix>
-              <systemPropertyVariables>
-                <kvorum.testing.consensus>ratis</kvorum.testing.consensus>
-                <kvorum.failures.long>false</kvorum.failures.long>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>journal</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <skip>${kvorum.variants.skip}</skip>
-              <test>${kvorum.suites.engine}</test>
-              <groups>${kvorum.tags.all}</groups>
-              <reportNameSuffix>journal</reportNameSuffix>
-              <systemPropertyVariables>
-                <kvorum.testing.consensus>journal</kvorum.testing.consensus>
-                <kvorum.failures.long>false</kvorum.failures.long>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -406,8 +347,7 @@
       <id>full</id>
       <properties>
         <kvorum.failures.long>true</kvorum.failures.long>
-        <kvorum.variants.skip>false</kvorum.variants.skip>
-        <kvorum.test.compiler/>
+        <kvorum.e2e.forks>4</kvorum.e2e.forks>
       </properties>
     </profile>
     <!-- See the root POM -->
@@ -415,8 +355,7 @@
       <id>rest</id>
       <properties>
         <kvorum.failures.long>true</kvorum.failures.long>
-        <kvorum.variants.skip>false</kvorum.variants.skip>
-        <kvorum.test.compiler/>
+        <kvorum.e2e.forks>4</kvorum.e2e.forks>
       </properties>
     </profile>
     <!-- The long form of FailuresIT: real members killed, paused, cut off, replaced, again and again -->
@@ -432,7 +371,7 @@
       <id>parts</id>
       <properties>
         <test>NoUnitTests</test>
-        <it.test>${kvorum.suites.engine}</it.test>
+        <it.test>ChosenPlugins</it.test>
         <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
       </properties>
     </profile>

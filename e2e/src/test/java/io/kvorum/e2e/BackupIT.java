@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshot files go from here to etcd and back, and nothing is lost on the way (F224). */
-final class BackupIT {
+public class BackupIT {
     private static final long LEASE = 0x1234;
 
     @TempDir

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * recording, so that even the ids in protobuf output are the same. Each transcript has its own server, since revisions
  * count from the start.
  */
-final class EtcdctlTranscriptsIT {
+public class EtcdctlTranscriptsIT {
     @TempDir
     Path directory;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What Go programs do by etcd's own client. The programs are in {@code src/test/go}. */
 @TestInstance(Lifecycle.PER_CLASS)
-final class GoClientIT {
+public class GoClientIT {
     private static final Path SOURCES = Path.of("src", "test", "go").toAbsolutePath();
     private static final int DOWNLOAD_LIMIT_SECONDS = 120;
     private static final int BUILD_LIMIT_SECONDS = 600;

@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.e2e.transcript.Step;
 import io.kvorum.e2e.transcript.Step.Run;
 import io.kvorum.e2e.transcript.TranscriptReader;
+import io.kvorum.server.process.ChosenParts;
 import io.kvorum.server.process.EmbeddedServers;
 import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What curl users see, on the port that gRPC clients use too. */
 @Tag("smoke")
-final class HttpIT {
+public class HttpIT {
     private static final Pattern CURL = Pattern.compile("curl -i (-X POST )?http://HOST(\\S+)(?: -d '(.*)')?");
 
     @TempDir
@@ -199,7 +200,8 @@ final class HttpIT {
     @Test
     void grpcAloneDoesNotSpeakHttp() {
         try (EmbeddedServers servers = new EmbeddedServers()) {
-            String alone = servers.inMemory("client-transports", "grpc").clientEndpoint();
+            String alone = servers.inMemory("client-transports", ChosenParts.grpcTransport())
+                    .clientEndpoint();
             try (GrpcClient grpc = new GrpcClient(alone)) {
                 assertThat(grpc.put("alone", "x")).isEqualTo(2);
             }

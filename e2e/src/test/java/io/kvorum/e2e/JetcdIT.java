@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A program with jetcd, as Java users of etcd write it. */
 @Tag("smoke")
-final class JetcdIT {
+public class JetcdIT {
     /** The client renews after a third of it; the rest is what a machine may be late by, client and server together. */
     private static final long LEASE_SECONDS = 9;
 

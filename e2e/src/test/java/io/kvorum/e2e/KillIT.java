@@ -9,6 +9,7 @@ import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.server.process.ChosenParts;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@code kill -9} of the server under load, again and again on the same data: everything acknowledged is there with its
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code kvorum.kill.rounds}, the seed from {@code kvorum.kill.seed}.
  */
 @Tag("smoke")
-final class KillIT {
+public class KillIT {
     private static final long LEASE = 77;
     private static final int LEASE_SECONDS = 3_600;
     private static final int WRITERS = 8;
@@ -47,11 +48,19 @@ final class KillIT {
     @TempDir
     Path directory;
 
+    /** Both shipped logs with the default plug-ins; otherwise only the chosen plug-ins. */
+    static List<List<String>> flags() {
+        return ChosenParts.chosen().isEmpty()
+                ? List.of(List.of("--wal=chronicle"), List.of("--wal=file"))
+                : List.of(List.of());
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"chronicle", "file"})
-    void c85_everythingAcknowledgedSurvives(String log) {
+    @MethodSource("flags")
+    void c85_everythingAcknowledgedSurvives(List<String> flags) {
         int rounds = Integer.getInteger("kvorum.kill.rounds", 3);
-        try (ServerProcess server = ServerProcess.in(directory, "--wal=" + log).start()) {
+        try (ServerProcess server =
+                ServerProcess.in(directory, flags.toArray(String[]::new)).start()) {
             try (GrpcClient client = new GrpcClient(server.endpoint())) {
                 client.lease()
                         .leaseGrant(LeaseGrantRequest.newBuilder()

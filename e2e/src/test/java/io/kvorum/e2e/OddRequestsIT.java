@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No request that parses ends the server, and none that was replicated ends its next start. */
-final class OddRequestsIT {
+public class OddRequestsIT {
     /** Says nothing of the request, but of a server that is gone, hangs or fell into a fault of its own. */
     private static final Set<Status.Code> FAULTS =
             EnumSet.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.INTERNAL);

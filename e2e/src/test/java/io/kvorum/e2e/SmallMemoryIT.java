@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member in a small container: what it keeps to be fast makes room for what clients store. */
-final class SmallMemoryIT {
+public class SmallMemoryIT {
     private static final int SMALL_KEYS = 150_000;
     private static final int KEYS_PER_TRANSACTION = 100;
     private static final int LARGE_VALUES = 300;
@@ -29,7 +30,7 @@ final class SmallMemoryIT {
     @Test
     void largeValuesAfterManySmallKeysEndNobody(@TempDir Path directory) throws Exception {
         try (ServerProcess server = ServerProcess.in(directory)
-                        .variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=320m -XX:TieredStopAtLevel=1")
+                        .variable("KVORUM_JAVA_OPTS", PackagedServer.javaOptions("-XX:MaxRAM=320m"))
                         .start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             Queue<ListenableFuture<?>> calls = new ArrayDeque<>();

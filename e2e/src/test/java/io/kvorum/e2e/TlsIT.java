@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client port with certificates, as etcdctl and curl meet it. */
-class TlsIT {
+public class TlsIT {
     private final TestAuthority authority = new TestAuthority("authority");
 
     @TempDir

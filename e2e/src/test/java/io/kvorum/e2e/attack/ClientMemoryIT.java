@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients that want more memory than there is, on purpose or not: others go on meanwhile, and afterwards all of it is there
  * again.
  */
-final class ClientMemoryIT {
+public class ClientMemoryIT {
     private static final int MEBIBYTE = 1 << 20;
     private static final int LARGE_VALUES = 12;
     private static final ByteString LARGE_END = GrpcClient.bytes("large0");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The published ways to keep a server of HTTP/2 busy: whoever tries one is sent away, and others go on meanwhile.
  */
-final class Http2FloodsIT {
+public class Http2FloodsIT {
     /** Far more than any connection may send; who is sent away earlier does not get to the end. */
     private static final int FRAMES = 300_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.e2e.Http;
+import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +32,7 @@ final class UnreadResponsesIT {
     void theServerSurvivesAndGetsItsMemoryBack(String transport) throws Exception {
         try (ServerProcess server = ServerProcess.in(
                         directory, "--client-transports=" + transport + ",http", "--bcrypt-cost=4")
-                .variable("KVORUM_JAVA_OPTS", "-Xmx128m")
+                .variable("KVORUM_JAVA_OPTS", PackagedServer.javaOptions("-Xmx128m"))
                 .start()) {
             String api = server.endpoint() + "/v3/";
             Http.post(api + "auth/user/add", "{\"name\":\"root\",\"password\":\"secret\"}");

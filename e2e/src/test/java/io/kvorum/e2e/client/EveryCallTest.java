@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
-class EveryCallTest {
+public class EveryCallTest {
     @Test
     void kvorumAnswers() {
         try (EmbeddedServers servers = new EmbeddedServers()) {

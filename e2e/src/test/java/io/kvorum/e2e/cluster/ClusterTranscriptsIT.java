@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What users of etcdctl saw with three members of etcd, seen with three members of Kvorum. */
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodName.class)
-final class ClusterTranscriptsIT {
+public class ClusterTranscriptsIT {
     @TempDir
     Path commands;
 

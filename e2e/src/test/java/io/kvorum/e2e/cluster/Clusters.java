@@ -37,7 +37,7 @@ public final class Clusters {
         }
         return builder.environment(all -> {
                     Map<String, String> variables = new HashMap<>(ChosenParts.variables(all, directory));
-                    variables.putAll(PackagedServer.VARIABLES);
+                    variables.putAll(PackagedServer.variables());
                     return variables;
                 })
                 .start();

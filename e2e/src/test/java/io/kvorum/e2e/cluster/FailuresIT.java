@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("failures")
-final class FailuresIT {
+public class FailuresIT {
     private static final Logger LOG = LoggerFactory.getLogger(FailuresIT.class);
     private static final String LONG_FORM = "kvorum.failures.long";
 

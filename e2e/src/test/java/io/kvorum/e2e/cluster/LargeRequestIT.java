@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code --max-request-bytes=33554432} alone, as guides have it, such requests work. */
-final class LargeRequestIT {
+public class LargeRequestIT {
     private static final ByteString KEY = GrpcClient.bytes("large");
     private static final ByteString VALUE = ByteString.copyFrom(new byte[30_000_000]);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three real members whose syncs are delayed. Any failed request fails a test. */
 @TestInstance(Lifecycle.PER_CLASS)
-final class SlowSyncsIT {
+public class SlowSyncsIT {
     private static final String SYNCS = "etcd_disk_wal_fsync_duration_seconds_count";
 
     private TestCluster cluster;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>What etcd says is recorded in {@value #RECORDING}. With {@code -Dkvorum.etcd37=PROGRAM} a real one is asked instead, and
  * with {@code -Dkvorum.golden.rewrite=true} what it says is recorded.
  */
-final class EtcdMetricsIT {
+public class EtcdMetricsIT {
     private static final String RECORDING = "src/test/resources/etcd-3.7-metrics.txt";
 
     @TempDir

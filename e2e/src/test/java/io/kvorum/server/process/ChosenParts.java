@@ -1,10 +1,12 @@
 package io.kvorum.server.process;
 
 import io.kvorum.journal.postgres.RealPostgres;
+import io.kvorum.server.plugin.Port;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,11 +15,11 @@ import java.util.Optional;
 
 /**
  * The parts with which the servers of these tests run instead of the default ones: {@code -Dkvorum.testing.storage=NAME}, and the same
- * with {@code wal}, {@code consensus} and {@code client-transports}. A server whose flags choose or configure one of these parts keeps its
- * own, as its test is about that part.
+ * with {@code wal}, {@code consensus} and {@code client-transports}. A server's own flag overrides the choice for that
+ * extension point only.
  */
 public final class ChosenParts {
-    private static final List<String> PORTS = List.of("storage", "wal", "consensus");
+    private static final List<Port> PORTS = List.of(Port.STORAGE, Port.WAL, Port.CONSENSUS, Port.CLIENT_TRANSPORT);
     private static final String JOURNAL = "journal";
 
     private static Optional<Path> plugins = Optional.empty();
@@ -25,13 +27,22 @@ public final class ChosenParts {
 
     private ChosenParts() {}
 
-    private static Optional<String> chosen(String port) {
-        return Optional.ofNullable(System.getProperty("kvorum.testing." + port)).filter(name -> !name.isBlank());
+    /** Returns the values of the settings that select the chosen plug-ins. */
+    public static Map<Port, String> chosen() {
+        Map<Port, String> chosen = new EnumMap<>(Port.class);
+        PORTS.forEach(port -> chosen.put(port, System.getProperty("kvorum.testing." + port.flag(), "")));
+        chosen.values().removeIf(String::isBlank);
+        return chosen;
+    }
+
+    /** Returns the name of the gRPC client transport, which the choice lists first. */
+    public static String grpcTransport() {
+        return chosen().getOrDefault(Port.CLIENT_TRANSPORT, "grpc").split(",")[0];
     }
 
     /** Whether the members run Kvorum's own Raft, whose metrics some tests read. */
     public static boolean isRaft() {
-        return chosen("consensus").orElse("raft").equals("raft");
+        return chosen().getOrDefault(Port.CONSENSUS, "raft").equals("raft");
     }
 
     /**
@@ -40,31 +51,28 @@ public final class ChosenParts {
      * @param cluster the directory of the cluster that the server belongs to, which its other members name, too
      */
     public static Map<String, String> variables(List<String> flags, Path cluster) {
-        Map<String, String> variables = new HashMap<>();
-        if (flags.stream().noneMatch(ChosenParts::isAboutParts)) {
-            for (String port : PORTS) {
-                chosen(port).ifPresent(name -> {
-                    variables.put("KVORUM_" + port.toUpperCase(Locale.ROOT), name);
-                    pluginFolder(port, name).ifPresent(folder -> variables.put("KVORUM_PLUGIN_DIR", folder.toString()));
-                });
-            }
-            if (JOURNAL.equals(variables.get("KVORUM_CONSENSUS"))) {
-                variables.put("KVORUM_CONSENSUS_JOURNAL_URL", postgres().url());
-                variables.put(
-                        "KVORUM_CONSENSUS_JOURNAL_TABLE_PREFIX",
-                        "t" + Integer.toHexString(cluster.toAbsolutePath().hashCode()));
-            }
-        }
-        if (flags.stream().noneMatch(flag -> flag.startsWith("--client-transports"))) {
-            chosen("client-transports").ifPresent(names -> variables.put("KVORUM_CLIENT_TRANSPORTS", names));
-        }
+        Map<String, String> variables = new HashMap<>(ReportedPlugins.variables());
+        settings(flags, cluster)
+                .forEach((name, value) ->
+                        variables.put("KVORUM_" + name.replace('-', '_').toUpperCase(Locale.ROOT), value));
         return variables;
     }
 
-    private static boolean isAboutParts(String flag) {
-        return flag.startsWith("--config-file")
-                || flag.startsWith("--plugin-dir")
-                || PORTS.stream().anyMatch(port -> flag.startsWith("--" + port));
+    /** Returns the same choice by the names of the settings. */
+    static Map<String, String> settings(List<String> flags, Path cluster) {
+        Map<String, String> settings = new HashMap<>();
+        chosen().forEach((port, name) -> {
+            settings.put(port.flag(), name);
+            pluginFolder(port.flag(), name).ifPresent(folder -> settings.put("plugin-dir", folder.toString()));
+        });
+        settings.keySet().removeIf(name -> flags.stream().anyMatch(flag -> flag.startsWith("--" + name + "=")));
+        if (JOURNAL.equals(settings.get("consensus"))) {
+            settings.put("consensus-journal-url", postgres().url());
+            settings.put(
+                    "consensus-journal-table-prefix",
+                    "t" + Integer.toHexString(cluster.toAbsolutePath().hashCode()));
+        }
+        return settings;
     }
 
     /**

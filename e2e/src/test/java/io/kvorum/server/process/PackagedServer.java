@@ -14,17 +14,6 @@ import java.util.concurrent.TimeUnit;
 
 /** The unpacked archive that this build has made, prepared for fast starts when the first server of a test run wants it. */
 public final class PackagedServer {
-    /**
-     * The Java of these tests. Their servers live for seconds: to warm them up and to compile them well costs more than it brings.
-     * Each is as in a container of 512 MiB: half of that is for the heap.
-     */
-    public static final Map<String, String> VARIABLES = Map.of(
-            "JAVA_HOME",
-            System.getProperty("java.home"),
-            "KVORUM_JAVA_OPTS",
-            "-XX:MaxRAM=512m -XX:TieredStopAtLevel=1",
-            "KVORUM_WARM_UP",
-            "0s");
 
     /** The version of this build, from the root POM. */
     public static final String VERSION = version();
@@ -39,6 +28,25 @@ public final class PackagedServer {
     private static boolean prepared;
 
     private PackagedServer() {}
+
+    /**
+     * The Java of these tests. Their servers live for seconds: to warm them up and to compile them well costs more than it brings.
+     * Each is as in a container of 512 MiB: half of that is for the heap.
+     */
+    public static Map<String, String> variables() {
+        return Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "KVORUM_JAVA_OPTS",
+                javaOptions("-XX:MaxRAM=512m"),
+                "KVORUM_WARM_UP",
+                "0s");
+    }
+
+    /** Returns the JVM options of {@link #variables} with another option for the memory. */
+    public static String javaOptions(String memory) {
+        return memory + " -XX:TieredStopAtLevel=1 " + MachineKind.chosen().options();
+    }
 
     private static String version() {
         try {
@@ -85,7 +93,7 @@ public final class PackagedServer {
             ProcessBuilder builder = new ProcessBuilder(List.of(launcher.toString(), "prepare"))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD);
-            builder.environment().putAll(VARIABLES);
+            builder.environment().putAll(variables());
             Process process = builder.start();
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);

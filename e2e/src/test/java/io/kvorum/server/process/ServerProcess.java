@@ -43,7 +43,7 @@ public final class ServerProcess implements AutoCloseable {
     /** A server in {@code directory} (working directory, data, log) on a free port; not started yet. */
     public static ServerProcess in(Path directory, String... flags) {
         ServerProcess server = new ServerProcess(launcher(), directory, List.of(flags));
-        server.variables.putAll(PackagedServer.VARIABLES);
+        server.variables.putAll(PackagedServer.variables());
         return server.ofCluster(directory);
     }
 

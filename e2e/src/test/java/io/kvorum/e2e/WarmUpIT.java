@@ -49,7 +49,7 @@ final class WarmUpIT {
     /** Its clients are with the others meanwhile. */
     @Test
     void aMemberThatReturnsWarmsUpBeforeItServes() {
-        try (TestCluster cluster = Clusters.start(directory, 3, Clusters.patient())) {
+        try (TestCluster cluster = Clusters.start(directory, 3)) {
             TestMember returning = cluster.follower();
             returning.process().stop();
             returning.launch(LONG_ENOUGH);

@@ -40,7 +40,7 @@ class ClientFailoverIT {
 
     @BeforeEach
     void start() {
-        cluster = Clusters.start(directory, 3);
+        cluster = Clusters.start(directory, 3, Clusters.FAST_ELECTIONS);
         client = EtcdClient.to(
                         cluster.members().stream().map(TestMember::endpoint).toList())
                 .requestIds(true)

@@ -37,7 +37,7 @@ final class BootstrapIT {
 
     @BeforeAll
     void startThreeMembers(@TempDir Path directory) {
-        cluster = Clusters.start(directory, 3, Clusters.patient("--initial-cluster-token=bootstrap"));
+        cluster = Clusters.start(directory, 3, "--initial-cluster-token=bootstrap");
     }
 
     @AfterAll
@@ -203,14 +203,15 @@ final class BootstrapIT {
         String peers = "http://127.0.0.1:" + ServerProcess.freePort();
         return ServerProcess.in(own)
                 .ofCluster(directory)
-                .run(List.of(Clusters.patient(
+                .run(List.of(
+                        "--election-timeout=" + Clusters.STABLE_ELECTION_TIMEOUT,
                         "--name=" + name,
                         "--listen-client-urls=" + clients,
                         "--advertise-client-urls=" + clients,
                         "--listen-peer-urls=" + peers,
                         "--initial-advertise-peer-urls=" + peers,
                         "--discovery-token=token-1",
-                        "--discovery-endpoints=" + registry.clientEndpoint())));
+                        "--discovery-endpoints=" + registry.clientEndpoint()));
     }
 
     private TestMember join(String name) {

@@ -38,7 +38,7 @@ public class ClusterTranscriptsIT {
     @BeforeAll
     void startThreeMembers(@TempDir Path directory) {
         Programs.require("etcdctl");
-        cluster = Clusters.start(directory, 3, Clusters.patient("--initial-cluster-token=etcd-cluster-1"));
+        cluster = Clusters.start(directory, 3, "--initial-cluster-token=etcd-cluster-1");
     }
 
     @AfterAll

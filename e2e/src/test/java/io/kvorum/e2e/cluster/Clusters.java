@@ -9,7 +9,6 @@ import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Starts the test kit's clusters with the packaged server and the {@link ChosenParts}. */
 public final class Clusters {
+    /** In milliseconds; long enough to keep the leader on a busy machine. */
+    public static final String STABLE_ELECTION_TIMEOUT = "5000";
+
+    /** The shipped election timeout, for tests that wait for many elections and tolerate additional ones. */
+    public static final String FAST_ELECTIONS = "--election-timeout=1000";
+
     private static final Map<TestMember, GrpcClient> CLIENTS = new ConcurrentHashMap<>();
 
     private Clusters() {}
@@ -29,8 +34,7 @@ public final class Clusters {
 
     /** Starts one process for each list of flags. */
     public static TestCluster start(Path directory, List<List<String>> flags) {
-        TestCluster.Builder builder =
-                TestCluster.of(flags.size()).directory(directory).processes();
+        TestCluster.Builder builder = of(flags.size()).directory(directory).processes();
         PackagedServer.launcher().ifPresent(builder::program);
         for (int i = 0; i < flags.size(); i++) {
             builder.flags(i + 1, flags.get(i).toArray(String[]::new));
@@ -43,11 +47,9 @@ public final class Clusters {
                 .start();
     }
 
-    /** Adds flags for an election timeout that is long enough to keep the leader on a busy machine. */
-    public static String[] patient(String... more) {
-        List<String> all = new ArrayList<>(List.of("--heartbeat-interval=500", "--election-timeout=5000"));
-        all.addAll(List.of(more));
-        return all.toArray(String[]::new);
+    /** Returns a builder for a cluster that keeps its leader on a busy machine. A member's flags can override that. */
+    public static TestCluster.Builder of(int size) {
+        return TestCluster.of(size).setting("election-timeout", STABLE_ELECTION_TIMEOUT);
     }
 
     /** Returns a client that does not retry. It is closed with the member. */

@@ -56,9 +56,12 @@ final class FullDiskClusterIT {
         cluster = Clusters.start(
                 directory,
                 List.of(
-                        List.of(SEGMENTS, "--wal-dir=" + logDisk.root().resolve("wal")),
-                        List.of(SEGMENTS),
-                        List.of(SEGMENTS)));
+                        List.of(
+                                Clusters.FAST_ELECTIONS,
+                                SEGMENTS,
+                                "--wal-dir=" + logDisk.root().resolve("wal")),
+                        List.of(Clusters.FAST_ELECTIONS, SEGMENTS),
+                        List.of(Clusters.FAST_ELECTIONS, SEGMENTS)));
         load = new Load(cluster, 1);
         judgement = new Judgement(cluster, load);
         load.awaitProgress("at the start");

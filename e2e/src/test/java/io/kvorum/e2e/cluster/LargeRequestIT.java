@@ -27,7 +27,7 @@ public class LargeRequestIT {
             matches = "ratis",
             disabledReason = "its entries have 16 MiB at most")
     void aValueOf30MegabytesIsWrittenByOneMemberAndReadFromAnother() {
-        try (TestCluster cluster = Clusters.start(directory, 3, Clusters.patient("--max-request-bytes=33554432"))) {
+        try (TestCluster cluster = Clusters.start(directory, 3, "--max-request-bytes=33554432")) {
             try (GrpcClient client = new GrpcClient(cluster.member(1).endpoint())) {
                 client.kv()
                         .withDeadlineAfter(90, TimeUnit.SECONDS)

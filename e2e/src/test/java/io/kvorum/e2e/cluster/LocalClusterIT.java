@@ -35,7 +35,7 @@ final class LocalClusterIT {
                 .toList();
         Path log = directory.resolve("log");
         List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), "data"));
-        command.addAll(List.of(Clusters.patient()));
+        command.add("--election-timeout=" + Clusters.STABLE_ELECTION_TIMEOUT);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

@@ -41,10 +41,7 @@ final class MixedPartsIT {
 
     @Test
     void membersThatAreKilledInTurnUnderLoadHaveEqualHashes() throws IOException {
-        List<List<String>> flags = parts().stream()
-                .map(own -> List.of(Clusters.patient(own.toArray(String[]::new))))
-                .toList();
-        try (TestCluster cluster = Clusters.start(directory, flags);
+        try (TestCluster cluster = Clusters.start(directory, parts());
                 Load load = new Load(cluster, 1)) {
             load.awaitProgress("at the start");
             for (TestMember member : cluster.members()) {

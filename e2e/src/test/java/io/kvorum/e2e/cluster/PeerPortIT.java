@@ -48,7 +48,7 @@ final class PeerPortIT {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        cluster = Clusters.start(directory, 3, Clusters.patient());
+        cluster = Clusters.start(directory, 3);
         load = new Load(cluster, 1);
         judgement = new Judgement(cluster, load);
         load.awaitProgress("at the start");

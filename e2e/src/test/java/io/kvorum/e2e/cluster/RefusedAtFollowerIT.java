@@ -62,7 +62,7 @@ final class RefusedAtFollowerIT {
 
     @Test
     void aMistakeIsAnsweredByEveryMember() {
-        try (TestCluster cluster = Clusters.start(directory, 3, Clusters.patient())) {
+        try (TestCluster cluster = Clusters.start(directory, 3)) {
             Clusters.awaitAgreement(cluster);
             for (TestMember member : cluster.members()) {
                 MISTAKES.forEach((code, mistake) -> {

@@ -49,6 +49,7 @@ final class RejoinIT {
 
     private static List<String> flags(String... parts) {
         List<String> flags = new ArrayList<>(List.of(
+                Clusters.FAST_ELECTIONS,
                 "--auto-rejoin",
                 "--promotion-delay=200ms",
                 "--rejoin-backoff=0s",

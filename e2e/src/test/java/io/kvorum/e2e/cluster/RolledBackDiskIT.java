@@ -16,8 +16,7 @@ final class RolledBackDiskIT {
     @Test
     void theMemberExitsAndSaysThatItsDataIsTooOld(@TempDir Path directory) throws IOException {
         // A new leader would not know what the member acknowledged, so the election timeout is long.
-        try (TestCluster cluster =
-                Clusters.start(directory, 3, "--election-timeout=4000", "--wal-chronicle-segment-bytes=8388608")) {
+        try (TestCluster cluster = Clusters.start(directory, 3, "--wal-chronicle-segment-bytes=8388608")) {
             TestMember member = cluster.follower();
             Path data = member.dataDirectory();
             Path yesterday = data.resolveSibling("yesterday");

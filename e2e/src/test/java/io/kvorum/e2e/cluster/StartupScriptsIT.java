@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StartupScriptsIT {
     @Test
     void aMemberLogsWhetherItsPeersAcceptIt(@TempDir Path directory) {
-        try (TestCluster cluster = Clusters.start(directory, 2, Clusters.patient())) {
+        try (TestCluster cluster = Clusters.start(directory, 2)) {
             awaitLine(cluster.member(1), "established TCP streaming connection with remote peer");
 
             ResponseHeader peer = cluster.member(2).awaitStatus().getHeader();

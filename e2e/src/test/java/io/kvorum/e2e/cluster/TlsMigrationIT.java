@@ -33,7 +33,7 @@ final class TlsMigrationIT {
     void aClusterMovesToTlsAndToNewCertificatesUnderLoad() throws IOException {
         TestAuthority first = new TestAuthority("first authority");
         authorities = first.own().writeCertificate(directory.resolve("ca.pem"));
-        try (TestCluster cluster = Clusters.start(directory, 3, Clusters.patient());
+        try (TestCluster cluster = Clusters.start(directory, 3);
                 Load load = new Load(cluster, 1)) {
             Judgement judgement = new Judgement(cluster, load);
             load.awaitProgress("in plain text");

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kvorum.e2e.Programs;
 import io.kvorum.e2e.RealEtcd;
+import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.e2e.ctl.CtlResult;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
@@ -24,9 +25,8 @@ final class ClusterHealthIT {
 
     @Test
     void everyMemberReportsAFailureAndTheRecovery() {
-        try (TestCluster cluster = TestCluster.of(3)
+        try (TestCluster cluster = Clusters.of(3)
                 .processes()
-                .setting("election-timeout", "5000")
                 .setting("snapshot-count", "10")
                 .setting("snapshot-catchup-entries", "1")
                 .setting("peer-transport-grpc-snapshot-bytes-per-second", "65536")

@@ -2,6 +2,7 @@ package io.kvorum.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +17,7 @@ final class ConsoleBackupIT {
     void theLeaderShowsWhatIsRestorableAndWhatIsWrong(@TempDir Path home) throws IOException {
         Path archive = home.resolve("archive");
         try (Browser browser = Browser.start(home);
-                TestCluster cluster = TestCluster.of(2)
-                        .setting("election-timeout", "5000")
+                TestCluster cluster = Clusters.of(2)
                         .setting("archive", archive.toString())
                         .setting("archive-read-back-interval", "200ms")
                         .start()) {

@@ -2,6 +2,7 @@ package io.kvorum.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.server.config.Release;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
@@ -26,10 +27,7 @@ final class ConsoleClusterIT {
     static void start() {
         browser = Browser.start(directory);
         // The tests expect the leader to stay while the browser competes with the members for the CPU.
-        cluster = TestCluster.of(3)
-                .processes()
-                .setting("election-timeout", "5000")
-                .start();
+        cluster = Clusters.of(3).processes().start();
     }
 
     @AfterAll

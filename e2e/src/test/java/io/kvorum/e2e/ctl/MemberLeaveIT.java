@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.e2e.Programs;
 import io.kvorum.e2e.RealEtcd;
+import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
@@ -20,8 +21,7 @@ final class MemberLeaveIT {
     @Test
     void shrinksAClusterToItsLastMember() {
         // The leader must stay the same until it leaves, even if a member stalls for seconds.
-        try (TestCluster cluster =
-                TestCluster.of(4).setting("election-timeout", "5000").start()) {
+        try (TestCluster cluster = Clusters.of(4).start()) {
             TestMember leader = cluster.leader();
             var others = cluster.members().stream()
                     .filter(member -> !member.equals(leader))

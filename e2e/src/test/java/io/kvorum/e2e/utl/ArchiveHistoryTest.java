@@ -25,6 +25,7 @@ import io.kvorum.archive.recovery.ReplayListener;
 import io.kvorum.archive.recovery.Target;
 import io.kvorum.archive.store.ObjectStores;
 import io.kvorum.client.EtcdClient;
+import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.storage.KeyRange;
@@ -66,9 +67,8 @@ final class ArchiveHistoryTest {
     @Test
     void everyRestoreHasTheHashThatTheClusterHadAtThatRevision(@TempDir Path directory) throws IOException {
         Archive archive = new Archive(ObjectStores.open(directory.toString()), null);
-        try (TestCluster cluster = TestCluster.of(3)
+        try (TestCluster cluster = Clusters.of(3)
                 // On a busy machine, the leader must change only when the test moves it.
-                .setting("election-timeout", "5000")
                 .setting("archive", directory.toUri().toString())
                 .setting("archive-interval", "10ms")
                 .setting("archive-hash-interval", "100ms")

@@ -45,8 +45,7 @@ final class ClusterRecordingIT {
     @BeforeEach
     void start() {
         Programs.require("curl");
-        cluster =
-                Clusters.start(directory, 3, "--enable-v2=true", "--heartbeat-interval=300", "--election-timeout=3000");
+        cluster = Clusters.start(directory, 3, "--enable-v2=true");
     }
 
     @AfterEach

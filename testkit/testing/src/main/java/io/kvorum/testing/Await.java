@@ -6,10 +6,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Polls a condition every few milliseconds on the calling thread. An interrupt does not end the wait. */
+/**
+ * Polls a condition on the calling thread: every few milliseconds, or with pauses of up to 100 ms if the condition is slow to evaluate. An
+ * interrupt does not end the wait.
+ */
 public final class Await {
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final long POLL_INTERVAL_NANOS = 5_000_000;
+    private static final long PAUSE_NANOS_MIN = 5_000_000;
+    private static final long PAUSE_NANOS_MAX = 100_000_000;
+
+    /** A probe that sends requests would otherwise take the CPU from the servers that it waits for. */
+    private static final int PAUSE_PER_PROBE_TIME = 8;
 
     private Await() {}
 
@@ -58,12 +65,15 @@ public final class Await {
     private static <T> Optional<T> pollWithin(Duration limit, Supplier<Optional<T>> probe) {
         long deadline = System.nanoTime() + limit.toNanos();
         Optional<T> answer = probe.get();
+        long pause = 0;
         while (answer.isEmpty()) {
             if (System.nanoTime() - deadline > 0) {
                 return probe.get();
             }
-            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
+            LockSupport.parkNanos(Math.max(PAUSE_NANOS_MIN, pause));
+            long start = System.nanoTime();
             answer = probe.get();
+            pause = Math.min(PAUSE_NANOS_MAX, PAUSE_PER_PROBE_TIME * (System.nanoTime() - start));
         }
         return answer;
     }

@@ -46,7 +46,7 @@ public final class ClusterRun {
     private static final Duration HEALING_LIMIT = Duration.ofSeconds(60);
     /** Longest time in which a call that is under way ends, and the longest lease runs out. */
     private static final int QUIET_SECONDS = 15;
-    /** In which the last events reach even a slow watcher. */
+    /** Time for events that must not come, such as repeated ones. */
     private static final Duration LAST_EVENTS = Duration.ofSeconds(3);
 
     private final SimulationSettings settings;
@@ -284,14 +284,12 @@ public final class ClusterRun {
             judgement.requireEqualStates();
             judgement.requireRights();
             simulation.runFor(LAST_EVENTS);
-            if (healing != null) {
-                long revision = recorder.states().changes().stream()
-                        .mapToLong(TrueChange::revision)
-                        .max()
-                        .orElse(0);
-                // A slow watcher falls further behind while a cluster heals under load than in a short run.
-                simulation.runUntil(() -> population.hasWatched(revision), HEALING_LIMIT);
-            }
+            long revision = recorder.states().changes().stream()
+                    .mapToLong(TrueChange::revision)
+                    .max()
+                    .orElse(0);
+            // The slow watcher is furthest behind when no fault has delayed the writers.
+            simulation.runUntil(() -> population.hasWatched(revision), HEALING_LIMIT);
             population.judge(recorder.states(), recorder.accesses(), violations);
             recorder.judge();
             coverage.add("checked operations", population.operations());

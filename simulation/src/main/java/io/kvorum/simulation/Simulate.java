@@ -125,7 +125,8 @@ public final class Simulate implements Callable<Integer> {
     }
 
     private static String explain(long seed, SimulationSettings settings, FaultPlan plan, ClusterRun.Result result) {
-        FaultPlan smallest = new Minimiser(seed, settings, MINIMISING_RUNS_MAX).minimise(plan);
+        FaultPlan smallest = new Minimiser(seed, settings, MINIMISING_RUNS_MAX)
+                .minimise(plan, result.violations().get(0));
         ClusterRun.Result again = new ClusterRun(seed, settings, smallest).run();
         return String.format(
                 Locale.ROOT,

@@ -159,6 +159,9 @@ public final class SingleMemberRun {
                 new SimulatedWatcher(simulation, fleet, new SimulatedUser(simulation, "watcher"), "witness", false);
         witness.start();
         simulation.runFor(Duration.ofSeconds(5));
+        simulation.runUntil(
+                () -> watchers.stream().allMatch(watcher -> watcher.lastRevision() >= witness.lastRevision()),
+                Duration.ofMinutes(1));
         List<TrueChange> truth = witness.changes();
         List<Observation> observations = new ArrayList<>();
         Set<String> attempted = new LinkedHashSet<>();

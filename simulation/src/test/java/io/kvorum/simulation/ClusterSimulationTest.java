@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Whole clusters, in one thread, under every fault there is. */
 class ClusterSimulationTest {
@@ -151,8 +152,9 @@ class ClusterSimulationTest {
                 .settings()
                 .get();
         ClusterRun failing = new ClusterRun(1, settings);
-        assertThat(failing.run().violations()).isNotEmpty();
-        FaultPlan smallest = new Minimiser(1, settings, 100).minimise(failing.plan());
+        List<String> violations = failing.run().violations();
+        assertThat(violations).isNotEmpty();
+        FaultPlan smallest = new Minimiser(1, settings, 100).minimise(failing.plan(), violations.get(0));
         assertThat(smallest.events().size()).isLessThan(failing.plan().events().size());
         assertThat(new ClusterRun(1, settings, smallest).run().violations()).isNotEmpty();
     }
@@ -163,5 +165,30 @@ class ClusterSimulationTest {
                 SimulationSettings.of(3, DefaultParts.raft()).withDuration(Duration.ofSeconds(5));
         assertThat(new ClusterRun(7, settings).run().digest())
                 .isEqualTo(new ClusterRun(7, settings).run().digest());
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunWithoutFaultsWaitsForTheSlowWatcher() {
+        assertThat(new CommandLine(new Simulate())
+                        .execute("--members=3", "--seeds=1", "--base-seed=3", "--fault-pause-ms=0"))
+                .isZero();
+    }
+
+    @Test
+    void theMinimiserKeepsTheOriginalViolation() {
+        FaultPlan plan = new ClusterRun(1, SimulationSettings.of(3, DefaultParts.raft())).plan();
+        var cause = plan.events().get(2);
+        Minimiser minimiser = new Minimiser(
+                candidate -> List.of(
+                        candidate.events().contains(cause)
+                                ? "Put[key=a, at=Place[" + candidate.events().size() + "]] of member 2 is lost"
+                                : "a watcher never saw revision 7"),
+                100);
+
+        assertThat(minimiser
+                        .minimise(plan, "Put[key=b, at=Place[99]] of member 1f is lost")
+                        .events())
+                .containsExactly(cause);
     }
 }

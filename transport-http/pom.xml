@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
       <artifactId>kvorum-api</artifactId>
     </dependency>
     <dependency>

@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
       <artifactId>kvorum-archive</artifactId>
     </dependency>
     <dependency>
@@ -73,7 +77,7 @@
 
   <build>
     <plugins>
-      <!-- target/plugin is the directory to copy into a server's plugins/: this jar and the SDK -->
+      <!-- target/plugin is the directory to copy into a server's plugins/: this jar, kvorum-formats and the SDK -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -96,6 +100,17 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <id>plugin-formats</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>kvorum-formats</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/plugin</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>plugin-libraries</id>
             <phase>package</phase>
             <goals>
@@ -116,6 +131,13 @@
           <environmentVariables>
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
           </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>${kvorum.test.jvm} ${kvorum.test.compiler} -Djdk.net.hosts.file=src/test/resources/hosts</argLine>
         </configuration>
       </plugin>
     </plugins>

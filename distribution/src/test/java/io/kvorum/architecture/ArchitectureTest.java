@@ -109,6 +109,7 @@ final class ArchitectureTest {
             .resideInAnyPackage(
                     "java..",
                     "javax.naming..",
+                    "javax.net.ssl",
                     "com.sun.management",
                     "org.jspecify.annotations",
                     "io.kvorum.formats",

@@ -1,6 +1,7 @@
 package io.kvorum.tls;
 
 import io.kvorum.api.CommonName;
+import io.kvorum.formats.CertificateNames;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -71,11 +72,7 @@ public sealed interface CertificateRule {
     record ServerName(String name) implements CertificateRule {
         @Override
         public void check(X509Certificate certificate, String host) throws CertificateException {
-            CertificateNames names = CertificateNames.of(certificate);
-            if (!names.cover(name)) {
-                throw new CertificateException(
-                        "x509: certificate is valid for " + CertificateNames.quoted(names.hosts()) + ", not " + name);
-            }
+            CertificateNames.verify(certificate, name);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.kvorum.tls;
 
+import io.kvorum.formats.CertificateNames;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -66,6 +67,10 @@ final class JudgingTrustManager extends X509ExtendedTrustManager {
         judge(chain, engine.getPeerHost(), (known, seen) -> {
             if (othersName) {
                 known.checkServerTrusted(seen, authType);
+            } else if (CertificateNames.isRejectedByJdk(String.valueOf(engine.getPeerHost()))) {
+                known.checkServerTrusted(seen, authType);
+                // gRPC cannot split the port from such a name.
+                CertificateNames.verify(chain[0], engine.getPeerHost().replaceFirst(":\\d+$", ""));
             } else {
                 known.checkServerTrusted(seen, authType, engine);
             }

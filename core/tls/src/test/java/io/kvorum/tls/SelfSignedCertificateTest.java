@@ -2,6 +2,7 @@ package io.kvorum.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.formats.CertificateNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

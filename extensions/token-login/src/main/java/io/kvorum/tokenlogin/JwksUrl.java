@@ -1,17 +1,16 @@
 package io.kvorum.tokenlogin;
 
+import io.kvorum.formats.CertificateNames;
 import io.kvorum.formats.FileText;
 import io.kvorum.formats.PemText;
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.spi.ComponentException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -21,23 +20,26 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Downloads a JWKS, with limits on time and size. Redirects are not followed. */
+/**
+ * Downloads a JWKS, with limits on time and size. Redirects are not followed. The JDK's newer HTTP client rejects host names with an
+ * underscore.
+ */
 final class JwksUrl implements JwksSource {
     /** For the whole download. Shorter than the time for which a member waits for an authenticator. */
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|\\[::1]|127(\\.\\d{1,3}){3}");
-
     private final URI url;
-    private final HttpClient client;
+    private final Optional<SSLSocketFactory> tls;
 
     /** Empty for none. Read for each download, because Kubernetes rotates the token. */
     private final String tokenFile;
@@ -45,29 +47,25 @@ final class JwksUrl implements JwksSource {
     JwksUrl(String location, String caFile, String tokenFile) {
         this.tokenFile = tokenFile;
         url = parse(location);
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
-        client = (caFile.isEmpty() ? builder : builder.sslContext(trusting(caFile))).build();
+        tls = caFile.isEmpty() ? Optional.empty() : Optional.of(trusting(caFile).getSocketFactory());
     }
 
     /** The errors do not quote the URL, which may contain a password. */
     private static URI parse(String location) {
-        URI url;
+        ServerUrl url;
         try {
-            url = new URI(location);
-        } catch (URISyntaxException invalid) {
-            throw new ComponentException("--token-login-jwks is not a valid URL: " + invalid.getReason());
+            url = ServerUrl.parse(location);
+        } catch (IllegalArgumentException invalid) {
+            throw new ComponentException("--token-login-jwks is not a valid URL: " + invalid.getMessage());
         }
-        if (url.getHost() == null || url.getUserInfo() != null) {
+        if (url.host().isEmpty() || url.hasCredentials()) {
             throw new ComponentException("--token-login-jwks must be a file, or a URL with a host and no user name");
         }
-        if (!"https".equals(url.getScheme())
-                && !("http".equals(url.getScheme())
-                        && LOOPBACK.matcher(url.getHost()).matches())) {
+        if (!url.isHttpServer() || !url.isSecure() && !url.isLoopback()) {
             throw new ComponentException(
                     "--token-login-jwks must use https; plain http is allowed only for a loopback address");
         }
-        return url;
+        return URI.create(location);
     }
 
     private static SSLContext trusting(String caFile) {
@@ -107,32 +105,70 @@ final class JwksUrl implements JwksSource {
 
     @Override
     public byte[] read() throws IOException {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        Future<HttpResponse<Void>> response = client.sendAsync(
-                request(),
-                HttpResponse.BodyHandlers.ofByteArrayConsumer(chunk -> chunk.ifPresent(bytes -> append(body, bytes))));
+        HttpURLConnection connection = connection();
+        // The connection's timeouts apply to each read, and not to resolving the name.
+        FutureTask<byte[]> response = new FutureTask<>(() -> download(connection));
+        inBackground(response);
         try {
-            int status = response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).statusCode();
-            if (status != 200) {
-                throw new IOException("the response has HTTP status " + status
-                        + (status == 401 || status == 403 ? "; check --token-login-jwks-token-file" : ""));
-            }
-            return body.toByteArray();
+            return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
-            throw new IOException(failure.getCause());
+            throw failure.getCause() instanceof IOException cause ? cause : new IOException(failure.getCause());
         } catch (TimeoutException late) {
             throw new IOException("no complete response within " + TIMEOUT.toSeconds() + " seconds", late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupted);
         } finally {
-            response.cancel(true); // Closes the connection of an unfinished download.
+            if (response.cancel(true)) {
+                inBackground(connection::disconnect); // It may wait for a read in progress.
+            }
         }
     }
 
-    private HttpRequest request() throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(url);
-        return (tokenFile.isEmpty() ? request : request.header("Authorization", "Bearer " + token())).build();
+    private static void inBackground(Runnable task) {
+        Thread thread = new Thread(task, "kvorum-jwks");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private HttpURLConnection connection() throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+        connection.setInstanceFollowRedirects(false);
+        connection.setUseCaches(false);
+        connection.setConnectTimeout(2 * (int) TIMEOUT.toMillis());
+        connection.setReadTimeout(2 * (int) TIMEOUT.toMillis());
+        connection.setRequestProperty("Accept", "*/*");
+        connection.setRequestProperty("Connection", "close");
+        if (!tokenFile.isEmpty()) {
+            connection.setRequestProperty("Authorization", "Bearer " + token());
+        }
+        if (connection instanceof HttpsURLConnection secure) {
+            tls.ifPresent(secure::setSSLSocketFactory);
+        }
+        CertificateNames.verifyHostOf(connection);
+        return connection;
+    }
+
+    private static byte[] download(HttpURLConnection connection) throws IOException {
+        try {
+            int status = connection.getResponseCode();
+            if (status != 200) {
+                throw new IOException("the response has HTTP status " + status
+                        + (status == 401 || status == 403 ? "; check --token-login-jwks-token-file" : ""));
+            }
+            InputStream content = connection.getInputStream();
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            byte[] buffer = new byte[8192];
+            for (int count = 0; count >= 0 && !Thread.interrupted(); count = content.read(buffer)) {
+                body.write(buffer, 0, count);
+                if (body.size() > BYTES_MAX) {
+                    throw new IOException("the response is larger than 1 MiB");
+                }
+            }
+            return body.toByteArray();
+        } finally {
+            connection.disconnect();
+        }
     }
 
     private String token() throws IOException {
@@ -147,13 +183,6 @@ final class JwksUrl implements JwksSource {
             throw new IOException("--token-login-jwks-token-file " + tokenFile + " must contain exactly one token");
         }
         return token;
-    }
-
-    private static void append(ByteArrayOutputStream body, byte[] bytes) {
-        if (body.size() + bytes.length > BYTES_MAX) {
-            throw new UncheckedIOException(new IOException("the response is larger than 1 MiB"));
-        }
-        body.writeBytes(bytes);
     }
 
     @Override

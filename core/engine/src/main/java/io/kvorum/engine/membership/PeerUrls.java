@@ -2,8 +2,7 @@ package io.kvorum.engine.membership;
 
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
-import java.net.URI;
-import java.net.URISyntaxException;
+import io.kvorum.formats.ServerUrl;
 import java.util.List;
 
 /** The form of peer URLs that etcd takes (R272). */
@@ -24,33 +23,11 @@ public final class PeerUrls {
     }
 
     private static boolean isWellFormed(String url) {
-        URI parsed;
         try {
-            parsed = new URI(url);
-        } catch (URISyntaxException malformed) {
+            ServerUrl.ofMember(url);
+            return true;
+        } catch (IllegalArgumentException malformed) {
             return false;
         }
-        String scheme = parsed.getScheme();
-        if (scheme == null) {
-            return false;
-        }
-        return switch (scheme) {
-            case "http", "https" ->
-                parsed.getRawAuthority() != null
-                        && hasPort(parsed.getRawAuthority())
-                        && parsed.getRawPath().isEmpty();
-            case "unix", "unixs" -> true;
-            default -> false;
-        };
-    }
-
-    /** A host may be left out, a port may not; an IPv6 address stands in brackets. */
-    private static boolean hasPort(String authority) {
-        int colon = authority.lastIndexOf(':');
-        if (colon < 0 || !authority.substring(colon + 1).matches("\\d*")) {
-            return false;
-        }
-        String host = authority.substring(0, colon);
-        return host.indexOf(':') < 0 || host.startsWith("[") && host.endsWith("]");
     }
 }

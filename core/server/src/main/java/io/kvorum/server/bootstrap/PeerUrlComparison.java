@@ -1,6 +1,6 @@
 package io.kvorum.server.bootstrap;
 
-import java.net.URI;
+import io.kvorum.formats.ServerUrl;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +36,12 @@ final class PeerUrlComparison {
     private static List<String> resolved(List<String> urls, NameService names) throws UnknownHostException {
         List<String> resolved = new ArrayList<>();
         for (String url : urls) {
-            URI uri = URI.create(url);
-            String host = uri.getHost();
-            if (host == null || host.equals("localhost")) {
+            ServerUrl parsed = ServerUrl.parse(url);
+            String host = parsed.bareHost();
+            if (host.isEmpty() || host.equals("localhost")) {
                 resolved.add(url);
             } else {
-                resolved.add(uri.getScheme() + "://" + authority(names.addressOf(unbracketed(host)), uri.getPort()));
+                resolved.add(parsed.scheme() + "://" + authority(names.addressOf(host), parsed.port()));
             }
         }
         return resolved.stream().sorted().toList();
@@ -49,10 +49,6 @@ final class PeerUrlComparison {
 
     static String authority(String address, int port) {
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
-    }
-
-    static String unbracketed(String host) {
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
     private static String quoted(List<String> urls) {

@@ -1,8 +1,8 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,10 +32,10 @@ final class ServiceRecords {
         this.names = names;
         this.ownName = ownName;
         for (String url : advertised) {
-            URI uri = URI.create(url);
+            ServerUrl parsed = ServerUrl.parse(url);
             try {
-                String address = names.addressOf(PeerUrlComparison.unbracketed(uri.getHost()));
-                ownUrlByAddress.put(PeerUrlComparison.authority(address, uri.getPort()), url);
+                String address = names.addressOf(parsed.bareHost());
+                ownUrlByAddress.put(PeerUrlComparison.authority(address, parsed.port()), url);
             } catch (UnknownHostException unknown) {
                 throw new ComponentException(
                         "cannot resolve the host of --initial-advertise-peer-urls=" + url, unknown);

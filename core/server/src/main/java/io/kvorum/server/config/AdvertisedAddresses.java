@@ -1,9 +1,9 @@
 package io.kvorum.server.config;
 
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.server.config.source.Findings;
 import io.kvorum.spi.config.ConfigKey;
-import java.net.URI;
 import java.util.Optional;
 
 /**
@@ -27,8 +27,8 @@ record AdvertisedAddresses(DefaultRoute route, Findings findings) {
                     + ", which other machines resolve to themselves; set --" + advertised.name()
                     + " to an address at which this member can be reached");
         }
-        int port = URI.create(listening.urls().get(0)).getPort();
-        String scheme = URI.create(value.urls().get(0)).getScheme();
+        int port = ServerUrl.parse(listening.urls().get(0)).port();
+        String scheme = ServerUrl.parse(value.urls().get(0)).scheme();
         return host.map(address -> UrlList.of(scheme + "://" + address + ":" + port));
     }
 }

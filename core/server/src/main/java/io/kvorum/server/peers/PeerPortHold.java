@@ -1,5 +1,6 @@
 package io.kvorum.server.peers;
 
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.spi.ComponentException;
@@ -9,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
-import java.net.URI;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,9 +48,9 @@ public final class PeerPortHold implements AutoCloseable {
     }
 
     private void bind(String url) {
-        URI uri = URI.create(url);
+        ServerUrl parsed = ServerUrl.parse(url);
         try {
-            InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(uri.getHost()), uri.getPort());
+            InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(parsed.host()), parsed.port());
             if (!held.add(address)) {
                 return; // The same port may be there with and without TLS.
             }

@@ -1,11 +1,11 @@
 package io.kvorum.transport.netty;
 
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.spi.ComponentException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
@@ -24,34 +24,31 @@ record ListenAddress(String url, SocketAddress address) {
      * @throws ComponentException if it is anything else, or the name has no address
      */
     static ListenAddress of(String url) {
-        URI uri = parse(url);
-        String scheme = String.valueOf(uri.getScheme());
-        return switch (scheme) {
+        ServerUrl uri = parse(url);
+        return switch (uri.scheme()) {
             case "http", "https" -> new ListenAddress(url, inet(url, uri));
-            case "unix", "unixs" -> new ListenAddress(url, file(url, scheme));
+            case "unix", "unixs" -> new ListenAddress(url, file(url, uri.path()));
             default -> throw unusable(url, "expected a URL such as http://127.0.0.1:2379");
         };
     }
 
     /** The host and port of a URL with any scheme. */
     static ListenAddress tcp(URI url) {
-        return new ListenAddress(url.toString(), inet(url.toString(), url));
+        return new ListenAddress(url.toString(), inet(url.toString(), parse(url.toString())));
     }
 
-    private static InetSocketAddress inet(String url, URI uri) {
-        if (uri.getHost() == null || uri.getPort() < 0 || uri.getPort() > 65_535) {
+    private static InetSocketAddress inet(String url, ServerUrl uri) {
+        if (uri.host().isEmpty() || uri.port() < 0 || uri.port() > 65_535) {
             throw unusable(url, "expected a URL such as http://127.0.0.1:2379");
         }
         try {
-            return new InetSocketAddress(InetAddress.getByName(uri.getHost()), uri.getPort());
+            return new InetSocketAddress(InetAddress.getByName(uri.host()), uri.port());
         } catch (UnknownHostException cause) {
             throw new ComponentException("cannot listen on " + url + ": cannot resolve the host name", cause);
         }
     }
 
-    /** As etcd does, what stands where others have a host is the beginning of the path. */
-    private static UnixDomainSocketAddress file(String url, String scheme) {
-        String path = url.substring(scheme.length() + 1).replaceFirst("^//", "");
+    private static UnixDomainSocketAddress file(String url, String path) {
         if (path.isEmpty()) {
             throw unusable(url, "expected a Unix socket URL such as unix:///run/kvorum.sock");
         }
@@ -66,10 +63,10 @@ record ListenAddress(String url, SocketAddress address) {
         return new ComponentException("cannot listen on " + url + ": " + reason);
     }
 
-    private static URI parse(String url) {
+    private static ServerUrl parse(String url) {
         try {
-            return new URI(url);
-        } catch (URISyntaxException cause) {
+            return ServerUrl.parse(url);
+        } catch (IllegalArgumentException cause) {
             throw new ComponentException("cannot listen on " + url + ": not a valid URL", cause);
         }
     }

@@ -39,7 +39,7 @@ final class Bucket implements AutoCloseable {
                 .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                         .maxAttempts(ATTEMPTS)
                         .build()));
-        location.endpoint().ifPresent(builder::endpointOverride);
+        location.endpoint().ifPresent(endpoint -> EndpointHost.configure(builder, endpoint));
         try {
             this.client = builder.build();
         } catch (RuntimeException invalid) {

@@ -1,7 +1,7 @@
 package io.kvorum.archive.s3;
 
+import io.kvorum.formats.ServerUrl;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -72,10 +72,9 @@ record S3Location(
         String expected = ENDPOINT + " must be a URL without credentials, such as https://s3.example.com:9000";
         require(text.matches("https?://[^@?#]+"), expected);
         try {
-            URI endpoint = new URI(text);
-            require(endpoint.getHost() != null && endpoint.getPort() <= 0xffff, expected);
-            return endpoint;
-        } catch (URISyntaxException invalid) {
+            require(ServerUrl.parse(text).isHttpServer(), expected);
+            return URI.create(text);
+        } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(expected);
         }
     }

@@ -1,5 +1,6 @@
 package io.kvorum.archive.s3;
 
+import io.kvorum.formats.CertificateNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -42,6 +43,7 @@ final class StreamingHttpClient implements SdkHttpClient {
                             : uri.toURL().openConnection());
             connection.setConnectTimeout((int) timeout.toMillis());
             connection.setReadTimeout((int) timeout.toMillis());
+            CertificateNames.verifyHostOf(connection);
             if (connection instanceof HttpsURLConnection secure) {
                 secure.setSSLSocketFactory(tlsSockets);
             }

@@ -1,6 +1,7 @@
 package io.kvorum.ctl.metrics;
 
 import io.kvorum.ctl.server.Connection;
+import io.kvorum.formats.CertificateNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -42,6 +43,7 @@ public final class MetricsReader {
         } catch (IllegalArgumentException | ClassCastException wrong) {
             throw new IOException("not an HTTP URL", wrong);
         }
+        CertificateNames.verifyHostOf(page);
         if (page instanceof HttpsURLConnection secure && tls != null) {
             secure.setSSLSocketFactory(tls);
             if (connection.trustsAll()) {

@@ -5,6 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Output;
+import io.kvorum.formats.CertificateNames;
+import io.kvorum.formats.ServerUrl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -74,10 +76,10 @@ final class Http {
             try {
                 return send(endpoint, method, path, form, waits);
             } catch (IOException unreached) {
-                URI uri = URI.create(endpoint);
+                ServerUrl url = ServerUrl.parse(endpoint);
                 String reason = String.valueOf(unreached.getMessage()).toLowerCase(java.util.Locale.ROOT);
-                problems.add("error #" + problems.size() + ": dial tcp " + uri.getHost() + ":" + uri.getPort()
-                        + ": connect: " + reason);
+                problems.add("error #" + problems.size() + ": dial tcp " + url.host() + ":" + url.port() + ": connect: "
+                        + reason);
             }
         }
         String all = String.join("\n", problems);
@@ -94,6 +96,7 @@ final class Http {
         }
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(url).toURL().openConnection();
+        CertificateNames.verifyHostOf(connection);
         if (tls != null && connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(tls);
         }

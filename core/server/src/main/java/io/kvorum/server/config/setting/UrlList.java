@@ -1,10 +1,8 @@
 package io.kvorum.server.config.setting;
 
-import java.net.URI;
-import java.net.URISyntaxException;
+import io.kvorum.formats.ServerUrl;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeSet;
 
 /**
@@ -41,46 +39,13 @@ public record UrlList(List<String> urls) {
      */
     public static String url(String text) {
         String url = text.strip();
-        URI uri = toUri(url);
-        String scheme = uri.getScheme() == null ? "" : uri.getScheme().toLowerCase(Locale.ROOT);
-        switch (scheme) {
-            case "http", "https" -> {
-                if (!hasHostAndPort(uri.getRawAuthority())) {
-                    throw new IllegalArgumentException("URL address does not have the form \"host:port\": " + url);
-                }
-                if (uri.getRawPath() != null && !uri.getRawPath().isEmpty()) {
-                    throw new IllegalArgumentException("URL must not contain a path: " + url);
-                }
-            }
-            case "unix", "unixs" -> {}
-            default -> throw new IllegalArgumentException("URL scheme must be http, https, unix, or unixs: " + url);
-        }
+        String scheme = ServerUrl.ofMember(url).scheme();
         return scheme + url.substring(scheme.length());
-    }
-
-    private static boolean hasHostAndPort(String authority) {
-        if (authority == null) {
-            return false;
-        }
-        int colon = authority.lastIndexOf(':');
-        return colon >= 0
-                && authority.indexOf(']', colon) < 0
-                && authority.substring(colon + 1).matches("\\d{1,5}")
-                && Integer.parseInt(authority.substring(colon + 1)) <= 65_535;
-    }
-
-    private static URI toUri(String url) {
-        try {
-            return new URI(url);
-        } catch (URISyntaxException malformed) {
-            throw new IllegalArgumentException("parse \"" + url + "\": " + malformed.getReason(), malformed);
-        }
     }
 
     /** The host of a URL; empty if it names none, as in {@code http://:2379}. */
     public static String host(String url) {
-        String authority = toUri(url).getRawAuthority();
-        return authority == null ? "" : authority.substring(0, authority.lastIndexOf(':'));
+        return ServerUrl.parse(url).host();
     }
 
     public static boolean isUnix(String url) {

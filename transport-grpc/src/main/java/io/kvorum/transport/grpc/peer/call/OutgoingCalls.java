@@ -74,7 +74,7 @@ public final class OutgoingCalls {
             return unreachable(unusable.getMessage());
         }
         ManagedChannel connection =
-                environment.connections().openToAny(address, environment.loops().next());
+                environment.connections().open(address, environment.loops().next());
         CompletableFuture<Bytes> answer = start(connection, channel, Optional.empty(), true, request, timeout);
         answer.whenComplete((bytes, failure) -> environment.connections().end(connection));
         return answer;

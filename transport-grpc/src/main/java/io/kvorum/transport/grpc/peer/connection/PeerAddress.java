@@ -1,10 +1,9 @@
 package io.kvorum.transport.grpc.peer.connection;
 
+import io.kvorum.formats.ServerUrl;
 import io.kvorum.spi.ComponentException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 
 /**
@@ -21,22 +20,22 @@ public record PeerAddress(String url, boolean secure, String host, int port) {
      * @throws ComponentException if it is anything else
      */
     static PeerAddress of(String url) {
-        URI uri;
+        ServerUrl uri;
         try {
-            uri = new URI(url);
-        } catch (URISyntaxException cause) {
+            uri = ServerUrl.parse(url);
+        } catch (IllegalArgumentException cause) {
             throw new ComponentException(
                     "peer URL " + url + " is not a valid URL; expected a URL such as http://10.0.0.1:2380", cause);
         }
-        boolean secure = "https".equals(uri.getScheme());
-        if (!secure && !"http".equals(uri.getScheme())) {
+        boolean secure = "https".equals(uri.scheme());
+        if (!secure && !"http".equals(uri.scheme())) {
             throw new ComponentException("peer URL " + url + " must begin with http:// or https://");
         }
-        if (uri.getHost() == null || uri.getPort() < 0 || uri.getPort() > 65_535) {
+        if (!uri.isHttpServer() || uri.port() == ServerUrl.NO_PORT) {
             throw new ComponentException(
                     "peer URL " + url + " must have a host and a port, as in http://10.0.0.1:2380");
         }
-        return new PeerAddress(url, secure, uri.getHost(), uri.getPort());
+        return new PeerAddress(url, secure, uri.host(), uri.port());
     }
 
     /**

@@ -1,12 +1,9 @@
 package io.kvorum.transport.grpc.peer.connection;
 
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.kvorum.transport.grpc.peer.wire.PeerMethod;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -46,19 +43,8 @@ public final class PeerConnections implements AutoCloseable {
 
     /** A connection of its own, made when it is used first; all that concerns it runs on {@code loop}. */
     public ManagedChannel open(PeerAddress address, EventLoop loop) {
-        return open(security.connection(address), loop);
-    }
-
-    /** Like {@link #open}, but to a random address of the host name, which may stand for all members of a cluster. */
-    public ManagedChannel openToAny(PeerAddress address, EventLoop loop) {
-        Map<String, ?> shuffled = Map.of("pick_first", Map.of("shuffleAddressList", true));
-        return open(
-                security.connection(address).defaultServiceConfig(Map.of("loadBalancingConfig", List.of(shuffled))),
-                loop);
-    }
-
-    private ManagedChannel open(NettyChannelBuilder builder, EventLoop loop) {
-        ManagedChannel connection = builder.eventLoopGroup(loop)
+        ManagedChannel connection = security.connection(address)
+                .eventLoopGroup(loop)
                 .channelType(loops.connectionType())
                 .executor(loop)
                 .localSocketPicker(ownAddress)

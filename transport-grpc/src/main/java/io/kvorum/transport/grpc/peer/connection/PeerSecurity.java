@@ -84,7 +84,7 @@ public final class PeerSecurity implements AutoCloseable {
 
     /** Begins to describe a connection to another member. */
     NettyChannelBuilder connection(PeerAddress address) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port());
+        NettyChannelBuilder builder = PeerResolver.channelTo(address);
         return address.secure()
                 ? builder.sslContext(context())
                         .offloadExecutor(handshakes)

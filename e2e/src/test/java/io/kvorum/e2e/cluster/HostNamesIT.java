@@ -1,0 +1,128 @@
+package io.kvorum.e2e.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.server.process.MachineKind;
+import io.kvorum.server.process.PackagedServer;
+import io.kvorum.server.process.ServerProcess;
+import io.kvorum.tck.certificate.IssuedCertificate;
+import io.kvorum.tck.certificate.TestAuthority;
+import io.kvorum.testing.Await;
+import io.kvorum.testing.ChildProcess;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two members and {@code kvorumctl} with names as Docker Compose assigns them. One member uses BoringSSL, and one the JDK's TLS. */
+final class HostNamesIT {
+    private final List<Integer> peerPorts = List.of(ServerProcess.freePort(), ServerProcess.freePort());
+    private final List<Integer> clientPorts = List.of(ServerProcess.freePort(), ServerProcess.freePort());
+    private final List<ServerProcess> members = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void writeFiles() throws IOException {
+        Files.writeString(
+                directory.resolve("hosts"), "127.0.0.2 several\n127.0.0.1 localhost shop_etcd other_etcd several\n");
+        TestAuthority authority = new TestAuthority("ca");
+        authority.own().writeCertificate(directory.resolve("ca.pem"));
+        IssuedCertificate issued = authority.issue("member", "shop_etcd", "127.0.0.1");
+        issued.writeCertificate(directory.resolve("cert.pem"));
+        issued.writeKey(directory.resolve("key.pem"));
+    }
+
+    @AfterEach
+    void stop() {
+        members.forEach(ServerProcess::close);
+    }
+
+    @Test
+    void namesWithAnUnderscoreWorkWithTls() throws IOException {
+        launch("https", "shop_etcd");
+        members.forEach(ServerProcess::awaitServing);
+
+        assertThat(put("https://shop_etcd")).isEqualTo("OK\n");
+        assertThat(put("https://other_etcd")).contains("not other_etcd");
+    }
+
+    @Test
+    void aPeerWhoseCertificateLacksSuchANameIsRejected() throws IOException {
+        launch("https", "other_etcd");
+
+        for (ServerProcess member : members) {
+            Await.until(member::log, () -> member.log().contains("not other_etcd"));
+            assertThat(member.log()).doesNotContain("established TCP streaming connection");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aNameWhoseFirstAddressNeverRespondsWorks() throws IOException {
+        InetAddress silent = InetAddress.getByName("127.0.0.2");
+        try (ServerSocket peer = new ServerSocket(peerPorts.get(0), 1000, silent);
+                ServerSocket client = new ServerSocket(clientPorts.get(0), 1000, silent)) {
+            launch("http", "several");
+            members.forEach(ServerProcess::awaitServing);
+
+            assertThat(put("http://several")).isEqualTo("OK\n");
+        }
+    }
+
+    private void launch(String scheme, String host) throws IOException {
+        String local = scheme + "://127.0.0.1:";
+        String named = scheme + "://" + host + ":";
+        for (int i = 0; i < 2; i++) {
+            String tls = i == 0 ? "" : MachineKind.SMALL.options();
+            members.add(ServerProcess.in(Files.createDirectory(directory.resolve("n" + i)))
+                    .variable(
+                            "KVORUM_JAVA_OPTS",
+                            PackagedServer.javaOptions("-Xmx256m") + " -Djdk.net.hosts.file=../hosts " + tls)
+                    .run(List.of(
+                            "--name=n" + i,
+                            "--election-timeout=" + Clusters.STABLE_ELECTION_TIMEOUT,
+                            "--initial-cluster=n0=" + named + peerPorts.get(0) + ",n1=" + named + peerPorts.get(1),
+                            "--listen-peer-urls=" + local + peerPorts.get(i),
+                            "--initial-advertise-peer-urls=" + named + peerPorts.get(i),
+                            "--listen-client-urls=" + local + clientPorts.get(i),
+                            "--advertise-client-urls=" + named + clientPorts.get(i),
+                            "--cert-file=../cert.pem",
+                            "--key-file=../key.pem",
+                            "--peer-cert-file=../cert.pem",
+                            "--peer-key-file=../key.pem",
+                            "--peer-trusted-ca-file=../ca.pem")));
+        }
+    }
+
+    private String put(String url) {
+        List<String> command = List.of(
+                PackagedServer.HOME.resolve("bin/kvorumctl").toString(),
+                "--endpoints=" + url + ":" + clientPorts.get(0),
+                "--cacert=ca.pem",
+                "--dial-timeout=60s",
+                "--command-timeout=60s",
+                "put",
+                "a",
+                "1");
+        try (ChildProcess put = ChildProcess.start(
+                command,
+                directory,
+                directory.resolve("put.log"),
+                Map.of("KVORUMCTL_JAVA_OPTS", "-Djdk.net.hosts.file=hosts"))) {
+            put.exitStatus();
+            return put.log();
+        }
+    }
+}

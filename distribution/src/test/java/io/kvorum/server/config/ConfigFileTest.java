@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.SettingTable;
 import io.kvorum.server.config.setting.TuningSettings;
+import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
 import java.io.IOException;
@@ -14,8 +16,12 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -208,5 +214,54 @@ final class ConfigFileTest {
     @Test
     void blocksThatContainThemselvesAreNoSettings() throws IOException {
         assertThat(read("a: &a⏎  b: *a⏎name: m1").get(MemberSettings.NAME)).isEqualTo("m1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"⏎  n0: http://a:1", "⏎- n0: http://a:1⏎- n1: http://b:1", "[a, {b: c}]", "[[a]]", "{a: ~}"})
+    void noSettingTakesAMappingOrANestedListForAbsent(String shape) {
+        List<String> keys = fileKeys();
+        String file = keys.stream().map(key -> key + ": " + shape + "⏎").collect(Collectors.joining());
+        int linesPerKey = shape.split("⏎", -1).length;
+
+        assertThatThrownBy(() -> read(file))
+                .hasMessageContainingAll(IntStream.range(0, keys.size())
+                        .mapToObj(i -> "line " + (i * linesPerKey + 1) + ": " + keys.get(i) + " must be a value")
+                        .toArray(String[]::new));
+    }
+
+    private static List<String> fileKeys() {
+        return Stream.concat(
+                        SettingTable.create().settings().stream().flatMap(setting -> setting.fileKey().stream()),
+                        PARTS.parts().stream()
+                                .flatMap(part ->
+                                        part.factory().configKeys().stream().map(part::settingName)))
+                .distinct()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "client-transport-security:⏎- auto-tls: true",
+                "peer-transport-security: auto-tls=true",
+                "<<: text",
+                "pre-vote: [true, false]",
+                "listen-client-urls: a b",
+                "corrupt-check-time: soon",
+                "rate-limits: none"
+            })
+    void aValueThatIsNotUnderstoodIsRefusedWithItsLine(String text) {
+        assertThatThrownBy(() -> read("name: m1⏎" + text))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("line 2");
+    }
+
+    @Test
+    void anUnknownKeyIsReportedWhateverItsShape() throws IOException {
+        assertThat(read("initial_cluster:⏎- n0: http://a:1").warnings())
+                .singleElement()
+                .asString()
+                .startsWith("unknown setting initial_cluster");
     }
 }

@@ -84,7 +84,7 @@ public final class BuildDefaults {
             Origin origin = new Origin(Origin.Source.BUILD, path);
             ConfigFile.read(path, findings).settings(catalog, findings).forEach((name, value) -> {
                 if (included.test(name, catalog)) {
-                    defaults.put(name, new Given(name, value.text(), origin));
+                    defaults.put(name, new Given(name, value.text(), origin, value.text(), value.line()));
                 }
             });
         });

@@ -164,7 +164,7 @@ final class ConfigurationReader {
 
     private void report(ConfigKey<?> key, Given value, String message) {
         String shown = key.secret() ? "******" : withoutPassword(InvisibleCharacters.shown(value.text()));
-        String cause = withoutPassword(String.valueOf(message));
+        String cause = withoutPassword(String.valueOf(message)) + value.lineSuffix();
         switch (value.origin().source()) {
             case FLAG ->
                 findings.commandLine("invalid value \"" + shown + "\" for flag --" + value.name() + ": " + cause);
@@ -225,8 +225,9 @@ final class ConfigurationReader {
                 warnOfReplacement(key, name, value, counts, reason);
             });
         } catch (IllegalArgumentException invalid) {
-            refusedByParts.add("invalid value \"" + withoutPassword(value.text()) + "\" for --" + name + " ("
-                    + value.origin() + "): " + withoutPassword(String.valueOf(invalid.getMessage())));
+            refusedByParts.add(
+                    "invalid value \"" + withoutPassword(value.text()) + "\" for --" + name + " (" + value.origin()
+                            + "): " + withoutPassword(String.valueOf(invalid.getMessage())) + value.lineSuffix());
         }
     }
 

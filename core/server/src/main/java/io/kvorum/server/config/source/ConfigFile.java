@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
@@ -27,7 +29,7 @@ public final class ConfigFile {
     private static final int BLOCKS_MAX = 4;
 
     private final String name;
-    private final Map<String, FileValue> values = new LinkedHashMap<>();
+    private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
     private final Findings findings;
 
     private ConfigFile(String name, Findings findings) {
@@ -44,7 +46,7 @@ public final class ConfigFile {
                     .ifPresent(settings -> file.collect("", settings, BLOCKS_MAX));
         } catch (IOException unreadable) {
             findings.refuse("error loading config file " + name + ": " + unreadable);
-        } catch (IllegalArgumentException noText) {
+        } catch (IllegalArgumentException | YAMLException noText) {
             findings.refuse("error loading config file " + name + ": " + noText.getMessage());
         }
         return file;
@@ -59,13 +61,10 @@ public final class ConfigFile {
                 continue;
             }
             String key = prefix + InvisibleCharacters.trimmed(keyNode.getValue());
-            if (entry.getValueNode() instanceof MappingNode inner) {
-                if (depth > 0) {
-                    collect(key + ".", inner, depth - 1);
-                }
-                continue;
+            entries.put(key, entry);
+            if (entry.getValueNode() instanceof MappingNode inner && depth > 0) {
+                collect(key + ".", inner, depth - 1);
             }
-            FileValue.of(entry.getValueNode()).ifPresent(value -> values.put(key, value));
         }
     }
 
@@ -82,20 +81,44 @@ public final class ConfigFile {
 
     public Map<String, Given> settings(SettingCatalog catalog, Findings findings) {
         Map<String, Given> given = new LinkedHashMap<>();
-        values.forEach((fileKey, value) -> {
-            Optional<String> setting =
-                    settingName(fileKey, catalog).or(() -> settingName(fileKey.toLowerCase(Locale.ROOT), catalog));
-            if (setting.isEmpty()) {
-                findings.warn("unknown setting " + InvisibleCharacters.shown(fileKey) + " in " + name + " is ignored"
-                        + (catalog.knows(fileKey) ? "; it is available only as a flag" : catalog.hint(fileKey)));
+        entries.forEach((fileKey, entry) -> {
+            Node node = entry.getValueNode();
+            if (FileValue.isEmpty(node)) {
                 return;
             }
-            text(setting.get(), value, catalog, findings).ifPresent(text -> {
-                String former = catalog.isText(setting.get()) ? value.formerText() : text;
-                given.put(setting.get(), new Given(setting.get(), text, new Origin(Origin.Source.FILE, name), former));
-            });
+            int line = entry.getKeyNode().getStartMark().getLine() + 1;
+            String place = "error loading config file " + name + ": line " + line + ": " + fileKey;
+            String lowerCase = fileKey.toLowerCase(Locale.ROOT);
+            Optional<String> setting = settingName(fileKey, catalog).or(() -> settingName(lowerCase, catalog));
+            if (setting.isPresent() && FileValue.isFlat(node)) {
+                FileValue value = FileValue.of(node);
+                text(setting.get(), value, line, catalog, findings).ifPresent(text -> {
+                    String former = catalog.isText(setting.get()) ? value.formerText() : text;
+                    given.put(
+                            setting.get(),
+                            new Given(setting.get(), text, new Origin(Origin.Source.FILE, name), former, line));
+                });
+            } else if (setting.isPresent()) {
+                findings.refuse(place + " must be a value or a list of values, not a mapping or a nested list;"
+                        + " write pairs as name=value, and quote a value that contains \": \" or begins with {");
+            } else if (node instanceof MappingNode) {
+                // Its keys are entries of their own.
+            } else if (isBlock(lowerCase, catalog)) {
+                findings.refuse(
+                        place
+                                + " must be a mapping; write its settings below it as indented \"name: value\" lines, without dashes");
+            } else {
+                findings.warn("unknown setting " + InvisibleCharacters.shown(fileKey) + " in " + name + " is ignored"
+                        + (catalog.knows(fileKey) ? "; it is available only as a flag" : catalog.hint(fileKey)));
+            }
         });
         return given;
+    }
+
+    private static boolean isBlock(String fileKey, SettingCatalog catalog) {
+        return catalog.table().settings().stream()
+                .flatMap(setting -> setting.fileKey().stream())
+                .anyMatch(key -> key.startsWith(fileKey + "."));
     }
 
     private static Optional<String> settingName(String fileKey, SettingCatalog catalog) {
@@ -106,9 +129,10 @@ public final class ConfigFile {
                         .filter(key -> catalog.table().find(key).isEmpty() && catalog.knows(key)));
     }
 
-    private Optional<String> text(String setting, FileValue value, SettingCatalog catalog, Findings findings) {
+    private Optional<String> text(
+            String setting, FileValue value, int line, SettingCatalog catalog, Findings findings) {
         if (catalog.isDuration(setting)) {
-            return duration(setting, value, catalog, findings);
+            return duration(setting, value, line, catalog, findings);
         }
         if (catalog.isBoolean(setting)) {
             return Optional.of(value.truth());
@@ -116,7 +140,8 @@ public final class ConfigFile {
         return Optional.of(catalog.isNumber(setting) ? value.number() : value.text());
     }
 
-    private Optional<String> duration(String setting, FileValue value, SettingCatalog catalog, Findings findings) {
+    private Optional<String> duration(
+            String setting, FileValue value, int line, SettingCatalog catalog, Findings findings) {
         try {
             return Optional.of(WHOLE_NUMBER.parse(InvisibleCharacters.trimmed(value.number())) + "ns");
         } catch (IllegalArgumentException withUnit) {
@@ -124,7 +149,7 @@ public final class ConfigFile {
                 return Optional.of(value.text());
             }
             findings.refuse(setting + " in " + name + " must be a whole number of nanoseconds, such as 5000000000, not "
-                    + InvisibleCharacters.shown(value.text()));
+                    + InvisibleCharacters.shown(value.text()) + " (line " + line + ")");
             return Optional.empty();
         }
     }

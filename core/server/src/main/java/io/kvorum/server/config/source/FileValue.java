@@ -3,12 +3,12 @@ package io.kvorum.server.config.source;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
@@ -19,14 +19,26 @@ record FileValue(List<ScalarNode> parts) {
     /** Helm writes 8589934592 as 8.589934592e+09. */
     private static final Pattern WITH_FRACTION = Pattern.compile("[+-]?\\d[\\d_]*(\\.\\d*)?([eE][+-]?\\d{1,2})?");
 
-    /** Empty if the key has no value, or one that no setting accepts, such as a mapping. */
-    static Optional<FileValue> of(Node node) {
+    /** Whether the node is null, or an empty mapping, or a list without a value. */
+    static boolean isEmpty(Node node) {
+        return node instanceof MappingNode mapping
+                ? mapping.getValue().isEmpty()
+                : elements(node).isEmpty();
+    }
+
+    /** Whether the node is a scalar or a list of scalars, the only shapes that a setting accepts. */
+    static boolean isFlat(Node node) {
+        return elements(node).stream().allMatch(ScalarNode.class::isInstance);
+    }
+
+    /** @param node flat, and not empty */
+    static FileValue of(Node node) {
+        return new FileValue(elements(node).stream().map(ScalarNode.class::cast).toList());
+    }
+
+    private static List<Node> elements(Node node) {
         List<Node> nodes = node instanceof SequenceNode list ? list.getValue() : List.of(node);
-        List<ScalarNode> parts = nodes.stream()
-                .filter(part -> part instanceof ScalarNode && !Tag.NULL.equals(part.getTag()))
-                .map(ScalarNode.class::cast)
-                .toList();
-        return parts.isEmpty() ? Optional.empty() : Optional.of(new FileValue(parts));
+        return nodes.stream().filter(part -> !Tag.NULL.equals(part.getTag())).toList();
     }
 
     /** The value as written; list elements are joined with commas. */

@@ -2,6 +2,7 @@ package io.kvorum.ratelimit;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.spi.interceptor.KeyAccess;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,9 @@ record Rules(String text, List<Limit> limits) {
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,6})/([smh])");
     private static final Pattern ESCAPED = Pattern.compile("[^%]+|%(\\p{XDigit}{2})?");
 
+    /** Wildcards, regular expressions, variables, separators, quotes and invisible characters. */
+    private static final Pattern SUSPECT = Pattern.compile("[*?^$\\[{<|;\"'`\\p{Pi}\\p{Pf}\\p{Cf}\\p{Zs}]");
+
     /** @throws IllegalArgumentException naming the rule and its mistake */
     static Rules parse(String text) {
         List<Limit> limits = new ArrayList<>();
@@ -33,6 +37,25 @@ record Rules(String text, List<Limit> limits) {
             }
         }
         return new Rules(text.strip(), List.copyOf(limits));
+    }
+
+    /** Describes the users and prefixes that are valid, but were probably not meant literally. Percent-encoding avoids the warning. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        for (String field : text.split("[,\\s]+")) {
+            Matcher suspect = SUSPECT.matcher(field);
+            if (!field.equalsIgnoreCase("user=" + Limit.EACH_USER) && suspect.find()) {
+                String escaped = HexFormat.of()
+                        .withPrefix("%")
+                        .withUpperCase()
+                        .formatHex(suspect.group().getBytes(StandardCharsets.UTF_8));
+                warnings.add(
+                        "--rate-limits: " + field + " is matched literally, including the character '" + suspect.group()
+                                + "', and may limit nothing. Rules have no wildcards, lists or quotes: remove it, or write "
+                                + escaped + " if it is intended");
+            }
+        }
+        return warnings;
     }
 
     private static Map<String, String> fields(String rule) {

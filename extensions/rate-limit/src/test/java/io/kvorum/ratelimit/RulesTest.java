@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RulesTest {
     @Test
@@ -53,5 +54,35 @@ final class RulesTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Rules.parse("prefix=a reads=1/s, " + rule))
                 .withMessageStartingWith("in the rule \"" + rule + "\", " + message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "prefix=/jobs/*",
+                "prefix=*",
+                "prefix=\"/jobs/\"",
+                "prefix='/jobs/'",
+                "prefix=“/jobs/”",
+                "prefix=^/jobs",
+                "prefix=/a;/b",
+                "prefix=/${TEAM}/",
+                "user=app-*",
+                "user=\"*\"",
+                "user=ann|bo",
+                "user=ann\u200b"
+            })
+    void aValueThatLooksLikeAPatternIsLiteralAndCausesAWarning(String field) {
+        Rules rules = Rules.parse(field + " writes=1/s");
+
+        assertThat(rules.limits()).hasSize(1);
+        assertThat(rules.warnings()).singleElement().asString().contains(field + " is matched literally");
+    }
+
+    @Test
+    void ordinaryAndEscapedValuesCauseNoWarning() {
+        assertThat(Rules.parse("User=* prefix=/jobs/%2A writes=1/s, user=system:a@b.c prefix=/ä_-= reads=1/m")
+                        .warnings())
+                .isEmpty();
     }
 }

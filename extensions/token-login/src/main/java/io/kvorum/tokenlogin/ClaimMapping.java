@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Maps the claims of a verified token to a user and roles. A claim value grants a role only through an entry in the mapping. */
 final class ClaimMapping {
@@ -22,6 +23,7 @@ final class ClaimMapping {
         this.userClaim = userClaim;
         this.roleClaims = split(roleClaims, ",");
         this.rolesByValue = RoleMappings.parse(roles);
+        RoleMappings.warnings(roles).forEach(LoggerFactory.getLogger(ClaimMapping.class)::warn);
     }
 
     /** @throws RejectedToken if the claims do not yield a valid identity */

@@ -7,9 +7,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Parses {@code --token-login-roles}: {@code value=role} pairs separated by commas. Values are quoted as in CSV. */
 final class RoleMappings {
+    /** Wildcards, regular expressions, variables, other separators and quotes, and invisible characters. */
+    private static final Pattern SUSPECT = Pattern.compile("[*^$\\[{>=|;'`\\v\\p{Pi}\\p{Pf}\\p{Cf}[\\p{Zs}&&[^ ]]]");
+
     private RoleMappings() {}
 
     /**
@@ -35,6 +39,25 @@ final class RoleMappings {
             roles.computeIfAbsent(value, unused -> new HashSet<>()).add(role);
         }
         return roles;
+    }
+
+    /** Describes the entries that are valid, but were probably not meant literally. Quoting a value avoids the warning about it. */
+    static List<String> warnings(String text) {
+        List<String> warnings = new ArrayList<>();
+        for (String entry : entries(text)) {
+            int equals = entry.lastIndexOf('=');
+            String value = entry.substring(0, equals).strip();
+            String role = entry.substring(equals + 1).strip();
+            if (!value.startsWith("\"") && SUSPECT.matcher(value).find()
+                    || SUSPECT.matcher(role).find()
+                    || role.contains(" ")) {
+                warnings.add("--token-login-roles: the literal claim value <" + value + "> is mapped to the one role <"
+                        + role
+                        + ">. Mappings have no wildcards, single quotes or invisible characters, and only commas separate"
+                        + " them; put a value in double quotes if it is intended");
+            }
+        }
+        return warnings;
     }
 
     /** Splits at the commas outside quotes. */

@@ -8,6 +8,7 @@ import io.kvorum.api.RequestContext;
 import io.kvorum.api.answer.Header;
 import io.kvorum.api.authpb.Permission;
 import io.kvorum.api.authpb.Role;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.AuthDisableRequest;
 import io.kvorum.api.etcdserverpb.AuthDisableResponse;
@@ -48,6 +49,7 @@ import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.auth.Logins;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.read.ReadGate;
+import io.kvorum.formats.HashedPassword;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.access.Rights;
@@ -161,11 +163,9 @@ final class AuthService implements Auth {
                 context,
                 request,
                 reply,
-                caller -> hash(
+                caller -> newHash(
                         context,
-                        // A forgotten field must not open the account to everybody.
-                        !request.getPassword().isEmpty(),
-                        request.getPassword(),
+                        request,
                         reply,
                         hash -> proposals.propose(
                                 context,
@@ -173,6 +173,18 @@ final class AuthService implements Auth {
                                 Operations.USER_CHANGE_PASSWORD,
                                 hashed.setHashedPassword(hash).build(),
                                 reply)));
+    }
+
+    /** Without either field the hash is empty: a forgotten field must not open the account to everybody. */
+    private void newHash(
+            RequestContext context, AuthUserChangePasswordRequest request, Reply<?> reply, Consumer<String> next) {
+        if (request.getPassword().isEmpty()) {
+            HashedPassword.decode(request.getHashedPassword())
+                    .ifPresentOrElse(
+                            next, () -> reply.fail(new KvorumException(ErrorCode.PASSWORD_FOR_NO_PASSWORD_USER)));
+        } else {
+            hash(context, true, request.getPassword(), reply, next);
+        }
     }
 
     /** Hashes a password that is {@code wanted}. Else the hash is empty, which no password matches. */

@@ -6,6 +6,7 @@ import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.formats.HashedPassword;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.state.access.Caller;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -146,15 +146,7 @@ final class EtcdCommands {
             byte[] used = Arrays.copyOf(bytes, Math.min(bytes.length, PASSWORD_BYTES_MAX));
             return Optional.of(new String(BCrypt.withDefaults().hash(HASH_COST, used), StandardCharsets.US_ASCII));
         }
-        // A client may supply the hash itself. Go's decoder skips line breaks and requires padding.
-        String compact = encodedHash.replace("\r", "").replace("\n", "");
-        try {
-            return compact.length() % 4 == 0
-                    ? Optional.of(new String(Base64.getDecoder().decode(compact), StandardCharsets.UTF_8))
-                    : Optional.empty();
-        } catch (IllegalArgumentException notBase64) {
-            return Optional.empty();
-        }
+        return HashedPassword.decode(encodedHash);
     }
 
     /** Whether an entry changes v2 keys, which are in a separate store and are not migrated. */

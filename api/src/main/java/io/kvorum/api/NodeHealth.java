@@ -28,6 +28,11 @@ public interface NodeHealth {
     /** Whether callers must say who they are: users are switched on. */
     boolean asksForUsers();
 
+    /** Whether authentication is enabled, and the common name of a client certificate names a user ({@code --client-cert-auth}). */
+    default boolean authenticatesByCertificate() {
+        return asksForUsers();
+    }
+
     /** Whether this member is a learner, which does not vote and refuses most calls (R284). */
     boolean isLearner();
 

@@ -38,6 +38,10 @@ public class TlsIT {
         write("server", authority.issue("server", "127.0.0.1", "localhost"));
         write("alice", authority.issue("alice"));
         port = ServerProcess.freePort();
+        startServer("--client-cert-auth");
+    }
+
+    private void startServer(String flag) {
         String url = "127.0.0.1:" + port;
         server = ServerProcess.in(directory);
         server.run(List.of(
@@ -50,7 +54,7 @@ public class TlsIT {
                 "--key-file=" + file("server-key.pem"),
                 "--trusted-ca-file=" + file("ca.pem"),
                 "--client-crl-file=" + authority.revoke(file("revoked.crl")),
-                "--client-cert-auth",
+                flag,
                 "--enable-v2"));
         server.awaitServing();
     }
@@ -176,6 +180,29 @@ public class TlsIT {
                     .as(page)
                     .isEqualTo("200");
         }
+    }
+
+    @Test
+    void h71_withATrustedCaAloneTheGatewayAcceptsACommonNameAndIgnoresIt() {
+        server.close();
+        startServer("--data-dir=second");
+        for (String command : List.of(
+                "user add root:secret",
+                "user add alice:a",
+                "user grant-role root root",
+                "user grant-role alice root",
+                "auth enable")) {
+            assertThat(etcdctl("alice", command.split(" ")).status())
+                    .as(command)
+                    .isZero();
+        }
+        String url = "https://127.0.0.1:" + port + "/v3/";
+
+        assertThat(curl("--data", "{\"name\": \"root\", \"password\": \"secret\"}", url + "auth/authenticate")
+                        .output())
+                .contains("\"token\":");
+        assertThat(curl("--data", "{\"key\": \"YQ==\"}", url + "kv/range").output())
+                .contains("user name is empty");
     }
 
     @Test

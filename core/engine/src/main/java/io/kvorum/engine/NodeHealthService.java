@@ -60,6 +60,11 @@ final class NodeHealthService implements NodeHealth {
     }
 
     @Override
+    public boolean authenticatesByCertificate() {
+        return asksForUsers() && config.authentication().byCertificate();
+    }
+
+    @Override
     public boolean isLearner() {
         return cluster.view()
                 .find(config.member().id())

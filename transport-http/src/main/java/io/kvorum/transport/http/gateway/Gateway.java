@@ -84,7 +84,7 @@ public final class Gateway {
         List<X509Certificate> chain = exchange.security().certificateChain();
         return !chain.isEmpty()
                 && services.find(NodeHealth.class)
-                        .filter(NodeHealth::asksForUsers)
+                        .filter(NodeHealth::authenticatesByCertificate)
                         .isPresent()
                 && CommonName.of(chain.get(0)).isPresent();
     }

@@ -326,7 +326,8 @@ public final class Kvorum implements AutoCloseable {
             PluginRegistry registry = PluginRegistry.of(all);
             // The audit log and tracing come with the server, so interceptors do not count.
             if (registry.parts().size() == registry.parts(Port.INTERCEPTOR).size()) {
-                throw new ComponentException("the class path has the server but no plug-ins: add the dependency"
+                throw new ComponentException("the class path has the server but no plug-ins: "
+                        + PluginRegistry.fatJarAdvice() + "add the dependency"
                         + " io.kvorum:kvorum-member (or io.kvorum:kvorum-embedded, which adds Logback) for the defaults,"
                         + " or only those you need, such as io.kvorum:kvorum-memory");
             }

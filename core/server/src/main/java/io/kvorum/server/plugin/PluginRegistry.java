@@ -104,8 +104,8 @@ public final class PluginRegistry {
         Part part = parts.get(port).get(name);
         if (part == null) {
             throw new ComponentException("there is no " + port.words() + " named \"" + name + "\" (--" + port.flag()
-                    + "); available: " + known(port)
-                    + "; to add another, install its plug-in in the plugins directory");
+                    + "); available: " + known(port) + "; " + fatJarAdvice()
+                    + "to add another, install its plug-in in the plugins directory");
         }
         return part;
     }
@@ -116,5 +116,13 @@ public final class PluginRegistry {
                 ? "none, because no plug-in provides one; the dependency"
                         + " io.kvorum:kvorum-embedded includes Kvorum's own"
                 : named.keySet().stream().collect(Collectors.joining(", "));
+    }
+
+    /** The beginning of the advice for a missing plug-in if several of Kvorum's jars were merged into one; otherwise empty. */
+    public static String fatJarAdvice() {
+        return JarOf.place(PluginRegistry.class).equals(JarOf.place(KvorumPlugin.class))
+                ? "this is a fat jar, so its build must merge the files in META-INF/services (Maven Shade:"
+                        + " ServicesResourceTransformer; Gradle Shadow: mergeServiceFiles); otherwise, "
+                : "";
     }
 }

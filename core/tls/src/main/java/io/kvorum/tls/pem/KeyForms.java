@@ -1,5 +1,6 @@
 package io.kvorum.tls.pem;
 
+import io.kvorum.formats.Pkcs8;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -10,13 +11,10 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.Optional;
 import org.bouncycastle.asn1.ASN1BitString;
-import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -49,21 +47,8 @@ public final class KeyForms {
         }
     }
 
-    /**
-     * The field after the version identifies the format: it is the algorithm in PKCS #8, an integer in PKCS #1, and the
-     * key itself in SEC 1.
-     */
-    private static PrivateKeyInfo toPkcs8(byte[] encoded) throws IOException {
-        ASN1Sequence parts = ASN1Sequence.getInstance(encoded);
-        ASN1Encodable second = parts.size() < 2 ? null : parts.getObjectAt(1);
-        if (second instanceof ASN1OctetString) {
-            ECPrivateKey curve = ECPrivateKey.getInstance(parts);
-            return new PrivateKeyInfo(
-                    new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve.getParametersObject()), curve);
-        }
-        return second instanceof ASN1Sequence
-                ? PrivateKeyInfo.getInstance(parts)
-                : new PrivateKeyInfo(RSA, RSAPrivateKey.getInstance(parts));
+    private static PrivateKeyInfo toPkcs8(byte[] encoded) {
+        return PrivateKeyInfo.getInstance(Pkcs8.of(encoded, null));
     }
 
     /**

@@ -2,8 +2,8 @@ package io.kvorum.client.http2;
 
 import io.kvorum.formats.PemText;
 import io.kvorum.formats.PemText.Block;
+import io.kvorum.formats.Pkcs8;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +14,8 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
@@ -27,10 +25,6 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Reads PEM certificates and keys as OpenSSL and cfssl write them. Uses only the JDK: loading a library costs more than the handshake. */
 public final class PemFiles {
-    private static final byte[] VERSION = {2, 1, 0};
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTETS = 4;
-
     private PemFiles() {}
 
     public static TrustManager trustManager(Path caBundle) {
@@ -107,37 +101,7 @@ public final class PemFiles {
         if (blocks.isEmpty()) {
             throw new IOException("no PRIVATE KEY block found");
         }
-        byte[] encoded = blocks.get(0);
-        KeyFactory factory = KeyFactory.getInstance(publicKey.getAlgorithm());
-        try {
-            return factory.generatePrivate(new PKCS8EncodedKeySpec(encoded));
-        } catch (InvalidKeySpecException notPkcs8) {
-            // PKCS #1 and SEC 1 contain only the key. PKCS #8 adds the algorithm identifier, as a public key does.
-            byte[] whole = element(SEQUENCE, VERSION, algorithm(publicKey.getEncoded()), element(OCTETS, encoded));
-            return factory.generatePrivate(new PKCS8EncodedKeySpec(whole));
-        }
-    }
-
-    /** Extracts the algorithm identifier, the first element of a DER-encoded public key. */
-    private static byte[] algorithm(byte[] publicKey) {
-        int at = 2 + ((publicKey[1] & 0x80) != 0 ? publicKey[1] & 0x7f : 0);
-        return Arrays.copyOfRange(publicKey, at, at + 2 + publicKey[at + 1]);
-    }
-
-    private static byte[] element(int kind, byte[]... parts) {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        for (byte[] part : parts) {
-            body.writeBytes(part);
-        }
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        whole.write(kind);
-        int length = body.size();
-        if (length >= 0x80) {
-            whole.write(0x82);
-            whole.write(length >> 8);
-        }
-        whole.write(length);
-        whole.writeBytes(body.toByteArray());
-        return whole.toByteArray();
+        return KeyFactory.getInstance(publicKey.getAlgorithm())
+                .generatePrivate(new PKCS8EncodedKeySpec(Pkcs8.of(blocks.get(0), publicKey)));
     }
 }

@@ -1,7 +1,10 @@
 package io.kvorum.client.recipe;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A candidate in a {@link LeaderElection} that rejoins after each loss of leadership. Closing it resigns. Thread-safe. */
@@ -15,7 +18,7 @@ public final class Candidacy implements Subscription {
         Candidacy candidacy = new Candidacy();
         candidacy.worker.start(queue.client(), () -> {
             while (true) {
-                if (!candidacy.lead(queue.acquire(), onElected, onLost)) {
+                if (!candidacy.lead(queue, onElected, onLost)) {
                     Retries.backOff();
                 }
             }
@@ -23,21 +26,40 @@ public final class Candidacy implements Subscription {
         return candidacy;
     }
 
-    /** Serves one term. Returns false if it ended because {@code onElected} failed. */
-    private boolean lead(Ownership leadership, Consumer<Ownership> onElected, Runnable onLost)
-            throws InterruptedException {
-        try (leadership) {
-            current = Optional.of(leadership);
-            try {
-                boolean started = worker.callBack(() -> onElected.accept(leadership), leadership.lost());
-                if (started) {
-                    leadership.awaitEnd();
-                }
-                return started;
-            } finally {
-                current = Optional.empty();
-                worker.callBack(onLost);
+    /**
+     * Serves one term, which always ends in this order: interrupt {@code onElected}, call {@code onLost}, release the key. Returns false if
+     * it ended because {@code onElected} failed.
+     */
+    private boolean lead(WaitQueue queue, Consumer<Ownership> onElected, Runnable onLost) throws InterruptedException {
+        Ownership leadership = queue.acquire();
+        CompletableFuture<Void> ending = leadership.lost();
+        CountDownLatch released = new CountDownLatch(1);
+        leadership.resignThrough(() -> resign(ending, released, Retries.cleanUpTimeout(queue.client(), queue.ttl())));
+        current = Optional.of(leadership);
+        try {
+            boolean started = worker.callBack(() -> onElected.accept(leadership), ending);
+            if (started) {
+                leadership.awaitEnd();
             }
+            return started;
+        } finally {
+            current = Optional.empty();
+            worker.callBack(onLost);
+            leadership.release();
+            released.countDown();
+        }
+    }
+
+    /** The wait is bounded, because {@code onLost} may wait for the thread that resigns. */
+    private void resign(CompletableFuture<Void> ending, CountDownLatch released, Duration timeout) {
+        if (worker.isCurrentThread()) {
+            return;
+        }
+        ending.complete(null);
+        try {
+            var unused = released.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -46,7 +68,10 @@ public final class Candidacy implements Subscription {
         return leadership().isPresent();
     }
 
-    /** The current leadership, for guarded writes. Closing it resigns, and the candidate joins again at the end of the queue. */
+    /**
+     * The current leadership, for guarded writes. Closing it resigns once {@code onLost} has returned, and the candidate joins again at the
+     * end of the queue.
+     */
     public Optional<Ownership> leadership() {
         return current.filter(Ownership::isHeld);
     }

@@ -42,12 +42,13 @@ public final class LeaderElection {
      * Joins the election in the background, and joins it again after each loss of leadership until the result is closed.
      *
      * <p>The callbacks alternate and run on the candidacy's thread. They should start and stop the leader's work, not do it: {@code onLost}
-     * cannot run until {@code onElected} has returned, so a loss interrupts an {@code onElected} that is still running. If {@code onElected}
+     * cannot run until {@code onElected} has returned, so losing or closing the leadership, or closing the candidacy, interrupts an
+     * {@code onElected} that is still running, unless it made that call itself. If {@code onElected}
      * throws, the exception goes to the uncaught exception handler, and the candidate calls {@code onLost}, resigns and joins again.
      *
      * @param value what observers see while this candidate leads, such as its address
      * @param onElected called on gaining leadership
-     * @param onLost called on losing leadership. When the candidacy is closed or the client is cut off, this
+     * @param onLost called on losing leadership. When the candidacy or its leadership is closed, or the client is cut off, this
      *     callback runs before the next candidate can be elected
      */
     public Candidacy join(String value, Consumer<Ownership> onElected, Runnable onLost) {

@@ -11,6 +11,7 @@ import io.kvorum.client.keys.Keys;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A held lock, semaphore permit or leadership. It belongs to no thread: any thread may use and close it. Thread-safe.
@@ -24,6 +25,9 @@ public final class Ownership implements Fence, AutoCloseable {
     private final Signal lost;
     private final OwnershipMonitor monitor;
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Set for a leadership, which only its {@link Candidacy} may release. */
+    private volatile @Nullable Runnable resignation;
 
     /** Counted down when this is lost or closed. */
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -44,11 +48,16 @@ public final class Ownership implements Fence, AutoCloseable {
     /** May run on the timer thread. */
     private void lose() {
         lost.fire(null).thenRun(() -> {
-            if (!ticket.leaveToExpiry()) {
+            if (resignation == null && !ticket.leaveToExpiry()) {
                 ticket.leaveInBackground();
             }
         });
         ended.countDown();
+    }
+
+    /** Makes {@link #close} run this action instead of {@link #release}. */
+    void resignThrough(Runnable action) {
+        resignation = action;
     }
 
     /** Waits until this is lost or closed. */
@@ -86,7 +95,7 @@ public final class Ownership implements Fence, AutoCloseable {
 
     /** False once this was closed or lost, or the {@linkplain KeptLease local deadline} of its lease has passed. Makes no request. */
     public boolean isHeld() {
-        return !monitor.isStopped() && ticket.lease().alive();
+        return !closed.get() && !monitor.isStopped() && ticket.lease().alive();
     }
 
     /**
@@ -109,11 +118,20 @@ public final class Ownership implements Fence, AutoCloseable {
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            monitor.stop();
             ended.countDown();
-            if (!ticket.leaveToExpiry()) {
-                ticket.leave();
+            Runnable action = resignation;
+            if (action == null) {
+                release();
+            } else {
+                action.run();
             }
+        }
+    }
+
+    void release() {
+        monitor.stop();
+        if (!ticket.leaveToExpiry()) {
+            ticket.leave();
         }
     }
 }

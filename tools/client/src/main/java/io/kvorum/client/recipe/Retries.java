@@ -106,7 +106,7 @@ final class Retries {
         }
     }
 
-    private static Duration cleanUpTimeout(EtcdClient client, Duration ttl) {
+    static Duration cleanUpTimeout(EtcdClient client, Duration ttl) {
         return client.timeout().isZero() || client.timeout().compareTo(ttl) > 0 ? ttl : client.timeout();
     }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** The background thread of a recipe. It is stopped by an interrupt, which never reaches the application's callbacks. Thread-safe. */
+/** The background thread of a recipe. It is stopped by an interrupt, which reaches only callbacks that can be aborted. Thread-safe. */
 final class Worker implements Subscription {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final CountDownLatch finished = new CountDownLatch(1);
@@ -14,6 +14,7 @@ final class Worker implements Subscription {
     private @Nullable Thread thread;
     private boolean stopping;
     private @Nullable Runnable running;
+    private @Nullable Runnable abortable;
 
     interface Task {
         void run() throws InterruptedException;
@@ -74,11 +75,17 @@ final class Worker implements Subscription {
         }
     }
 
-    /** Like {@link #callBack(Runnable)}, but interrupts the callback if it is running when {@code abort} completes. */
+    /** Like {@link #callBack(Runnable)}, but interrupts the callback when {@code abort} completes or another thread stops this worker. */
     boolean callBack(Runnable callback, CompletableFuture<Void> abort) {
         return callBack(new Runnable() {
             @Override
             public void run() {
+                synchronized (Worker.this) {
+                    abortable = this;
+                    if (stopping) {
+                        interrupt(this);
+                    }
+                }
                 abort.thenRun(() -> interrupt(this));
                 callback.run();
             }
@@ -96,6 +103,9 @@ final class Worker implements Subscription {
         if (!stopping) {
             stopping = true;
             interruptIfStopping();
+            if (abortable != null && !isCurrentThread()) {
+                interrupt(abortable);
+            }
         }
     }
 

@@ -13,12 +13,13 @@ import io.kvorum.client.http2.Http2Stream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Makes calls, and retries them where that is safe. Immutable except for the state that all calls of a client share. Thread-safe. */
-final class Calls implements AutoCloseable {
+final class Calls {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Limits the logins per call, so that tokens that expire as soon as they are issued cannot cause an endless loop. */
@@ -176,7 +177,7 @@ final class Calls implements AutoCloseable {
                 inDoubt = unknown ? failure : inDoubt;
                 failures++;
                 if (!mayWait(failure, failures, deadline)) {
-                    throw inDoubt == null ? failure : inDoubt;
+                    throw inDoubt != null ? inDoubt : isClosed() ? closedFailure() : failure;
                 }
             }
         }
@@ -255,7 +256,7 @@ final class Calls implements AutoCloseable {
             return false;
         }
         long pause = FIRST_PAUSE << Math.min(4, failures / members - 1);
-        return deadline.left() > pause && this.members.pause(pause);
+        return deadline.left() > pause && pause(pause);
     }
 
     /**
@@ -282,8 +283,9 @@ final class Calls implements AutoCloseable {
                 return new OpenStream(stream, member, token);
             } catch (EtcdException failure) {
                 members.leave(member);
+                member.warnIfUnreachable();
                 if (!isRetryable(failure) || !mayWait(failure, ++failures, limit)) {
-                    throw failure;
+                    throw isClosed() ? closedFailure() : failure;
                 }
             }
         }
@@ -334,9 +336,9 @@ final class Calls implements AutoCloseable {
         members.start(name, task);
     }
 
-    /** Waits; false if the client was closed. */
+    /** Backs off for up to this time, so that clients which failed together do not retry together; false if the client was closed. */
     boolean pause(long nanos) {
-        return members.pause(nanos);
+        return members.pause(nanos - ThreadLocalRandom.current().nextLong(nanos / 3 + 1));
     }
 
     boolean isClosed() {
@@ -344,12 +346,15 @@ final class Calls implements AutoCloseable {
     }
 
     /** Makes all calls fail, without waiting for the client's threads. */
-    void disconnect() {
-        members.disconnect();
+    void disconnect(String reason) {
+        members.disconnect(reason);
     }
 
-    @Override
-    public void close() {
-        members.close();
+    EtcdException closedFailure() {
+        return members.closedFailure();
+    }
+
+    void join() {
+        members.join();
     }
 }

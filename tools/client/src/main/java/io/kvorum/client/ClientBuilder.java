@@ -9,6 +9,7 @@ import java.security.CodeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public final class ClientBuilder {
     private boolean persistent = true;
     private boolean requestIds;
     private int largestAnswer = 1 << 30;
+    private @Nullable Consumer<String> warnings;
 
     ClientBuilder(List<String> endpoints) {
         checkProtobuf();
@@ -151,6 +153,15 @@ public final class ClientBuilder {
     }
 
     /**
+     * Sets the listener for problems that fail no call: a watch or a lease renewal that keeps failing to reconnect, and TLS files that
+     * cannot be reloaded. It runs on any thread, and must not block. By default they go to the {@link System.Logger} {@code io.kvorum.client}.
+     */
+    public ClientBuilder warnings(Consumer<String> listener) {
+        warnings = listener;
+        return this;
+    }
+
+    /**
      * Creates the client, which connects at its first call.
      *
      * @throws IllegalArgumentException if an endpoint or a TLS file is invalid; the message names it
@@ -176,7 +187,8 @@ public final class ClientBuilder {
                 balanced,
                 persistent,
                 requestIds,
-                largestAnswer);
+                largestAnswer,
+                new Warnings(warnings));
         return new EtcdClient(new Calls(new Members(settings), settings));
     }
 

@@ -1,25 +1,15 @@
 package io.kvorum.client;
 
-import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.FileSocket;
-import io.kvorum.client.http2.Http2Connection;
-import io.kvorum.formats.CertificateNames;
 import io.kvorum.formats.ServerUrl;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The address of a member. Immutable.
@@ -68,69 +58,22 @@ record Endpoint(String name, String authority, String host, int port, boolean se
                 "\"" + text + "\" is not a valid endpoint: use http://HOST:PORT or https://HOST:PORT");
     }
 
-    /**
-     * Connects and performs the TLS and HTTP/2 handshakes. Blocks.
-     *
-     * @param context null if none of the client's endpoints uses TLS
-     */
-    Http2Connection connect(@Nullable SSLContext context, TlsOptions tls, Deadline deadline) throws IOException {
+    /** Resolves the host name. Blocks. */
+    List<SocketAddress> addresses() throws UnknownHostException {
         if (port == UNIX_SOCKET_PORT) {
-            return handshake(new FileSocket(Path.of(host)), context, tls, deadline);
+            return List.of(UnixDomainSocketAddress.of(host));
         }
-        IOException last = null;
-        // A name such as localhost resolves to several addresses, and the server may not listen on all of them.
+        List<SocketAddress> addresses = new ArrayList<>();
         for (InetAddress address : InetAddress.getAllByName(host)) {
-            Socket socket = new Socket(Proxy.NO_PROXY);
-            try {
-                socket.setTcpNoDelay(true);
-                socket.connect(new InetSocketAddress(address, port), millis(deadline));
-                return handshake(socket, context, tls, deadline);
-            } catch (IOException failure) {
-                socket.close();
-                last = failure;
-            }
+            addresses.add(new InetSocketAddress(address, port));
         }
-        throw last;
+        return addresses;
     }
 
-    private Http2Connection handshake(Socket socket, @Nullable SSLContext context, TlsOptions tls, Deadline deadline)
-            throws IOException {
-        try {
-            socket.setSoTimeout(millis(deadline));
-            Socket transport = secure ? tlsHandshake(socket, Objects.requireNonNull(context), tls) : socket;
-            return new Http2Connection(transport, socket, name, authority, secure);
-        } catch (IOException | RuntimeException failure) {
-            socket.close();
-            throw failure;
-        }
-    }
-
-    private static int millis(Deadline deadline) {
-        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(deadline.left())));
-    }
-
-    private Socket tlsHandshake(Socket socket, SSLContext context, TlsOptions tls) throws IOException {
-        // As in etcd's clients, the server name of a Unix domain socket is its file name.
-        String defaultName = port == UNIX_SOCKET_PORT
+    /** The name that the server's certificate must have. As in etcd's clients, that of a Unix domain socket is its file name. */
+    String serverName() {
+        return port == UNIX_SOCKET_PORT
                 ? Path.of(host).getFileName().toString().replaceFirst(":.*", "")
                 : host.replaceAll("[\\[\\]]", "");
-        String expected = tls.serverName().isEmpty() ? defaultName : tls.serverName();
-        SSLSocket transport = (SSLSocket) context.getSocketFactory().createSocket(socket, expected, port, true);
-        SSLParameters parameters = transport.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {"h2"});
-        boolean ownCheck = CertificateNames.isRejectedByJdk(expected);
-        if (tls.verified() && !ownCheck) {
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        }
-        transport.setSSLParameters(parameters);
-        transport.startHandshake();
-        if (tls.verified() && ownCheck) {
-            try {
-                CertificateNames.verify(transport.getSession().getPeerCertificates()[0], expected);
-            } catch (CertificateException otherName) {
-                throw new SSLException(otherName);
-            }
-        }
-        return transport;
     }
 }

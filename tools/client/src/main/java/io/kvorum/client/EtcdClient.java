@@ -255,10 +255,15 @@ public final class EtcdClient implements AutoCloseable {
     /** Cancels all calls and watches, stops renewing leases, and waits for the client's threads to exit. */
     @Override
     public void close() {
+        close("the client was closed");
+    }
+
+    /** Like {@link #close()}, but current and later calls fail with this message. If the client is closed twice, the first one applies. */
+    public void close(String reason) {
         // Disconnect first, so that background work finds the client closed when the scheduler wakes it. Join the
         // threads last, because they may be waiting for that work.
-        calls.disconnect();
-        shared.close();
-        calls.close();
+        calls.disconnect(reason);
+        shared.close(reason);
+        calls.join();
     }
 }

@@ -84,7 +84,7 @@ final class LeaseKeeper {
 
     private void requireOpen() {
         if (calls.isClosed()) {
-            throw EtcdException.unreached("the client was closed", null);
+            throw calls.closedFailure();
         }
     }
 

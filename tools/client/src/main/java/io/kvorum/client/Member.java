@@ -5,11 +5,17 @@ import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Failures;
 import io.kvorum.client.http2.Http2Connection;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
-import javax.net.ssl.SSLContext;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** One member and the connection to it, which is established on demand. Thread-safe. */
@@ -17,26 +23,42 @@ final class Member {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(5);
 
+    /** The least time after a failed connection attempt, however many calls want one. */
+    private static final long RECONNECT_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** Enough that a quick restart of the member causes no warning. */
+    private static final int FAILURES_BEFORE_WARNING = 8;
+
+    /** Per outage. */
+    private static final int WARNINGS_MAX = 10;
+
     private final Endpoint endpoint;
     private final Settings settings;
-    private final @Nullable SSLContext tls;
-    private final ReentrantLock connecting = new ReentrantLock();
+    private final ClientTls tls;
     private volatile @Nullable Http2Connection connection;
 
     /** The connections that have not ended yet. One that accepts no new calls may still have calls in progress. */
     private final List<Http2Connection> connections = new CopyOnWriteArrayList<>();
 
-    private volatile boolean closed;
+    private volatile Duration pingInterval;
+
+    // Guarded by this
+    private @Nullable Connector connector;
+    private @Nullable String closeReason;
+    private int connectFailures;
+    private String lastFailure = "";
+    private final Set<String> warned = new HashSet<>();
 
     /** The {@link System#nanoTime} until which other members are preferred. Valid only while {@link #pause} is not 0. */
     private volatile long backoffUntil;
 
     private volatile long pause;
 
-    Member(Endpoint endpoint, Settings settings, @Nullable SSLContext tls) {
+    Member(Endpoint endpoint, Settings settings, ClientTls tls) {
         this.endpoint = endpoint;
         this.settings = settings;
         this.tls = tls;
+        this.pingInterval = settings.pingInterval();
     }
 
     Endpoint endpoint() {
@@ -64,58 +86,130 @@ final class Member {
         if (present != null && present.usable()) {
             return present;
         }
-        if (closed) {
-            throw EtcdException.unreached("the client was closed", null);
+        Connector attempt;
+        synchronized (this) {
+            if (closeReason != null) {
+                throw EtcdException.unreached(closeReason, null);
+            }
+            present = connection;
+            if (present != null && present.usable()) {
+                return present; // another thread has connected meanwhile
+            }
+            attempt = connector;
+            if (attempt == null) {
+                attempt = new Connector(connectFailures == 0 ? 0 : RECONNECT_PAUSE);
+                attempt.start();
+                connector = attempt;
+            }
         }
-        Deadline connectDeadline = deadline.orIn(settings.connectTimeout());
-        boolean locked = false;
         try {
-            locked = connecting.tryLock(connectDeadline.left(), TimeUnit.NANOSECONDS);
-            return locked ? connect(connectDeadline) : fail("timed out", null);
+            // The attempt has the same timeout, and knows the better reason. Only resolving the name can take longer.
+            return attempt.result.get(
+                    deadline.orIn(settings.connectTimeout().multipliedBy(2)).left(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException failed) {
+            throw unreached(Objects.requireNonNull(failed.getCause()));
+        } catch (TimeoutException late) {
+            throw unreached(new SocketTimeoutException());
         } catch (InterruptedException interrupted) {
             throw Deadline.interrupted(interrupted);
-        } finally {
-            if (locked) {
-                connecting.unlock();
+        }
+    }
+
+    private synchronized EtcdException unreached(Throwable cause) {
+        return EtcdException.unreached(
+                closeReason == null ? endpoint.name() + ": " + Failures.reason(cause) : closeReason, cause);
+    }
+
+    /** Connects for all waiting calls, so that no caller's deadline or interrupt ends the attempt of another. */
+    private final class Connector extends Thread {
+        private final CompletableFuture<Http2Connection> result = new CompletableFuture<>();
+        private final long delay;
+
+        Connector(long delay) {
+            super("etcd-client connect " + endpoint.name());
+            this.delay = delay;
+            setDaemon(true);
+        }
+
+        @Override
+        public void run() {
+            try {
+                TimeUnit.NANOSECONDS.sleep(delay);
+                Http2Connection made =
+                        new Dial(endpoint, tls).connect(endpoint.addresses(), Deadline.in(connectTimeout()));
+                adopt(made);
+                result.complete(made);
+            } catch (Throwable failure) {
+                connectFailed(failure);
+                result.completeExceptionally(failure);
             }
         }
     }
 
-    private Http2Connection connect(Deadline connectDeadline) {
-        Http2Connection present = connection;
-        if (present != null && present.usable()) {
-            return present; // another thread has connected meanwhile
+    /** Even without a configured timeout, one silent server must not block all later attempts. */
+    private Duration connectTimeout() {
+        return settings.connectTimeout().isZero() ? Duration.ofMinutes(2) : settings.connectTimeout();
+    }
+
+    private synchronized void adopt(Http2Connection made) {
+        Http2Connection previous = connection;
+        if (previous != null && previous.pingedTooOften()) {
+            pingInterval = pingInterval.multipliedBy(2);
         }
-        try {
-            Http2Connection made = endpoint.connect(tls, settings.tls(), connectDeadline);
-            connection = made;
-            connections.removeIf(Http2Connection::ended);
-            connections.add(made);
-            if (closed) {
-                made.close();
-                throw EtcdException.unreached("the client was closed", null);
+        for (Http2Connection old : connections) {
+            if (old.ended()) {
+                connections.remove(old);
             }
-            return made;
-        } catch (IOException unreachable) {
-            return fail(Failures.reason(unreachable), unreachable);
+        }
+        connections.add(made);
+        connection = made;
+        connector = null;
+        connectFailures = 0;
+        warned.clear();
+        if (closeReason != null) {
+            made.close(closeReason);
         }
     }
 
-    private Http2Connection fail(String reason, @Nullable IOException cause) {
-        throw EtcdException.unreached(endpoint.name() + ": " + reason, cause);
+    private synchronized void connectFailed(Throwable failure) {
+        connector = null;
+        connectFailures++;
+        lastFailure = Failures.reason(failure);
+    }
+
+    /** Warns once for each reason why reconnecting keeps failing. For streams, which retry without telling their callers. */
+    void warnIfUnreachable() {
+        String reason;
+        synchronized (this) {
+            if (connection == null
+                    || closeReason != null
+                    || connectFailures < FAILURES_BEFORE_WARNING
+                    || warned.size() == WARNINGS_MAX
+                    || !warned.add(lastFailure)) {
+                return;
+            }
+            reason = lastFailure;
+        }
+        settings.warnings().accept("cannot reconnect to " + endpoint.name() + ": " + reason + "; still trying");
     }
 
     void tend() {
         for (Http2Connection present : connections) {
-            present.tend(settings.pingInterval(), settings.pingTimeout());
+            present.tend(pingInterval, settings.pingTimeout());
         }
     }
 
     /** Fails all calls, and waits for the reader threads to exit. */
-    void close() {
-        closed = true;
+    void close(String reason) {
+        synchronized (this) {
+            closeReason = reason;
+            if (connector != null) {
+                connector.interrupt();
+                connector.result.completeExceptionally(new IOException(reason));
+            }
+        }
         for (Http2Connection present : connections) {
-            present.close();
+            present.close(reason);
             present.join();
         }
     }

@@ -8,10 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import javax.net.ssl.SSLContext;
 
 /** The members of a cluster, and the choice of one for each call. Thread-safe. */
-final class Members implements AutoCloseable {
+final class Members {
     private static final long KEEPALIVE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final List<Member> all = new ArrayList<>();
@@ -20,6 +19,7 @@ final class Members implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private volatile boolean closed;
+    private volatile String closeReason = "";
 
     /** The client's threads, except the connections' reader threads. Finished ones are removed when another starts. */
     private final List<Thread> threads = new ArrayList<>();
@@ -31,7 +31,10 @@ final class Members implements AutoCloseable {
         for (Endpoint endpoint : settings.endpoints()) {
             secure |= endpoint.secure();
         }
-        SSLContext tls = secure ? settings.tls().context() : null;
+        ClientTls tls = new ClientTls(settings.tls(), settings.warnings());
+        if (secure) {
+            tls.context(); // fails the builder if a file is unusable
+        }
         for (Endpoint endpoint : settings.endpoints()) {
             all.add(new Member(endpoint, settings, tls));
         }
@@ -100,7 +103,7 @@ final class Members implements AutoCloseable {
         lock.lock();
         try {
             if (closed) {
-                throw EtcdException.unreached("the client was closed", null);
+                throw closedFailure();
             }
             for (int i = threads.size() - 1; i >= 0; i--) {
                 if (!threads.get(i).isAlive()) {
@@ -143,28 +146,31 @@ final class Members implements AutoCloseable {
         }
     }
 
+    EtcdException closedFailure() {
+        return EtcdException.unreached(closeReason, null);
+    }
+
     boolean isClosed() {
         return closed;
     }
 
     /** Fails all current and future calls, and prevents new threads from starting. */
-    void disconnect() {
+    void disconnect(String reason) {
         lock.lock();
         try {
+            closeReason = closed ? closeReason : reason;
             closed = true;
             ended.signalAll();
         } finally {
             lock.unlock();
         }
         for (Member member : all) {
-            member.close();
+            member.close(closeReason);
         }
     }
 
-    /** Fails all calls, and waits for the client's threads to exit: at most a second for each, as application code may block them. */
-    @Override
-    public void close() {
-        disconnect();
+    /** Waits for the client's threads after {@link #disconnect}: at most a second for each, as application code may block them. */
+    void join() {
         try {
             for (Thread thread : threads) {
                 if (thread != Thread.currentThread()) {

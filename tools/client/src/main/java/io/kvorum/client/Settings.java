@@ -3,6 +3,7 @@ package io.kvorum.client;
 import io.kvorum.client.Login.Secret;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The options that {@link ClientBuilder} has collected. */
 record Settings(
@@ -18,7 +19,8 @@ record Settings(
         boolean balanced,
         boolean persistent,
         boolean requestIds,
-        int largestAnswer) {
+        int largestAnswer,
+        Consumer<String> warnings) {
 
     Settings withPersistence() {
         return new Settings(
@@ -34,6 +36,7 @@ record Settings(
                 balanced,
                 true,
                 requestIds,
-                largestAnswer);
+                largestAnswer,
+                warnings);
     }
 }

@@ -5,6 +5,8 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's TLS configuration: trusted CAs, client certificate and expected server name. Immutable; each {@code with} method
- * returns a copy. Files are read when the client is built.
+ * returns a copy. Files are read when the client is built, and again for a new connection if they have changed.
  */
 public final class TlsOptions {
     private static final TlsOptions USUAL = new TlsOptions(null, null, null, "", false, null, null);
@@ -85,6 +87,16 @@ public final class TlsOptions {
      */
     public TlsOptions withManagers(Optional<? extends KeyManager> shown, TrustManager trust) {
         return new TlsOptions(caBundle, certificate, key, serverName, unverified, shown.orElse(null), trust);
+    }
+
+    List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        for (Path file : new Path[] {caBundle, certificate, key}) {
+            if (file != null) {
+                files.add(file);
+            }
+        }
+        return files;
     }
 
     String serverName() {

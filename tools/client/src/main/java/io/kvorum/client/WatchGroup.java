@@ -178,7 +178,7 @@ public final class WatchGroup implements AutoCloseable {
 
     private void backOff() {
         if (!calls.pause(pause)) {
-            throw EtcdException.unreached("the client was closed", null);
+            throw calls.closedFailure();
         }
         pause = Math.min(LONGEST_PAUSE, 2 * pause);
     }

@@ -5,6 +5,7 @@ import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchProgressRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.api.etcdserverpb.WatchResponse;
+import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
 import java.util.ArrayDeque;
@@ -88,7 +89,12 @@ final class WatchTable {
 
     private void send(WatchRequest.Builder request) {
         if (stream != null) {
-            stream.send(request.build().toByteArray(), false, Deadline.NEVER);
+            try {
+                stream.send(request.build().toByteArray(), false, Deadline.NEVER);
+            } catch (EtcdException interrupted) {
+                // Part of the request may have been sent. The reader resumes all watches on a new stream.
+                stream.close();
+            }
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Runs timers, background requests and application callbacks, each kind on its own threads, so that neither the network nor the
  * application can delay a timer. Threads start on demand and exit when idle. Thread-safe.
  */
-public final class Scheduler implements AutoCloseable {
+public final class Scheduler {
     static final Duration IDLE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int REQUEST_THREADS = 4;
@@ -29,7 +29,7 @@ public final class Scheduler implements AutoCloseable {
             REQUEST_THREADS, REQUEST_THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), requestThreads);
     private final CallbackPool callbacks = new CallbackPool(timer);
     private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
-    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<String> closed = new CompletableFuture<>();
 
     public Scheduler() {
         timer.setRemoveOnCancelPolicy(true);
@@ -78,13 +78,12 @@ public final class Scheduler implements AutoCloseable {
 
     /** Completes when the client is closed. */
     public CompletableFuture<Void> closed() {
-        return closed.copy();
+        return closed.thenRun(() -> {});
     }
 
     /** Fails all timers, and waits up to a second for each kind of thread. Call it after the connections are closed. */
-    @Override
-    public void close() {
-        closed.complete(null);
+    void close(String message) {
+        closed.complete(message);
         EtcdException reason = clientClosed();
         timers.forEach(due -> due.completeExceptionally(reason));
         requests.shutdown();
@@ -94,7 +93,7 @@ public final class Scheduler implements AutoCloseable {
         timerThreads.join(CLOSE_TIMEOUT);
     }
 
-    private static EtcdException clientClosed() {
-        return EtcdException.unreached("the client was closed", null);
+    private EtcdException clientClosed() {
+        return EtcdException.unreached(closed.join(), null);
     }
 }

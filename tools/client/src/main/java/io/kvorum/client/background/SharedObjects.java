@@ -3,12 +3,13 @@ package io.kvorum.client.background;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One object per class for all views of a client. Each is created at first use, so a simple program loads none. Thread-safe. */
 public final class SharedObjects {
     // Guarded by this
     private final Map<Class<?>, Object> objects = new HashMap<>();
-    private boolean closed;
+    private @Nullable String closeReason;
 
     public synchronized <T> T get(Class<T> type, Supplier<? extends T> factory) {
         Object present = objects.get(type);
@@ -16,8 +17,8 @@ public final class SharedObjects {
             // Not computeIfAbsent: the factory may ask for another object.
             present = factory.get();
             objects.put(type, present);
-            if (closed && present instanceof Scheduler unused) {
-                unused.close();
+            if (closeReason != null && present instanceof Scheduler unused) {
+                unused.close(closeReason);
             }
         }
         return type.cast(present);
@@ -28,14 +29,14 @@ public final class SharedObjects {
     }
 
     /** Stops the scheduler that the other objects use. They are not closed themselves. */
-    public void close() {
+    public void close(String reason) {
         Object scheduler;
         synchronized (this) {
-            closed = true;
+            closeReason = closeReason == null ? reason : closeReason;
             scheduler = objects.isEmpty() ? null : objects.get(Scheduler.class);
         }
         if (scheduler != null) {
-            ((Scheduler) scheduler).close();
+            ((Scheduler) scheduler).close(reason);
         }
     }
 }

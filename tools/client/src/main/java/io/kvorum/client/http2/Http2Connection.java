@@ -32,11 +32,12 @@ public final class Http2Connection implements AutoCloseable {
     private volatile long lastReadAt = System.nanoTime();
 
     private volatile long lastPingAt;
+    private volatile boolean pingedTooOften;
 
     /**
      * Sends the connection preface and waits for the server's, so no request has been sent if this fails.
      *
-     * @param socket connected; its timeout limits the handshake
+     * @param socket connected; closing it ends the handshake
      * @param wire the same socket, or the one underneath TLS
      * @param name for messages
      */
@@ -59,7 +60,7 @@ public final class Http2Connection implements AutoCloseable {
         reader = new FrameReader(
                 new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16)), new Listener());
         reader.greeting();
-        socket.setSoTimeout(0);
+
         thread = new ReaderThread("etcd-client " + name);
         thread.setDaemon(true);
         thread.start();
@@ -118,9 +119,6 @@ public final class Http2Connection implements AutoCloseable {
         try {
             out.begin();
             try {
-                if (streams.idle()) {
-                    lastReadAt = System.nanoTime(); // the keepalive interval runs only while calls are waiting
-                }
                 stream = streams.register(this, deadline);
                 if (stream != null) {
                     writeHeaders(stream.id, block);
@@ -234,6 +232,9 @@ public final class Http2Connection implements AutoCloseable {
 
         @Override
         public void goAway(int lastStream, String debugData) {
+            if (debugData.equals("too_many_pings")) {
+                pingedTooOften = true;
+            }
             leave(lastStream, debugData.isEmpty() ? "" : ": " + debugData);
         }
 
@@ -266,13 +267,13 @@ public final class Http2Connection implements AutoCloseable {
 
     /**
      * The keepalive check, which another thread calls periodically. Pings a silent server while calls are waiting, and fails the connection
-     * if the ping or a write times out.
+     * if the ping or a write times out. Silence counts across calls, each of which may be shorter than the interval.
      */
     public void tend(Duration interval, Duration pingTimeout) {
         long now = System.nanoTime();
         boolean waiting = !streams.idle();
         boolean unanswered = lastPingAt != 0 && lastReadAt - lastPingAt < 0;
-        if (waiting && unanswered && now - lastPingAt > pingTimeout.toNanos() || out.stuckFor(pingTimeout.toNanos())) {
+        if (unanswered && now - lastPingAt > pingTimeout.toNanos() || out.stuckFor(pingTimeout.toNanos())) {
             fail(name + " did not respond to a keepalive ping", null);
         } else if (waiting && !interval.isZero() && !unanswered && now - lastReadAt > interval.toNanos()) {
             lastPingAt = now;
@@ -304,7 +305,16 @@ public final class Http2Connection implements AutoCloseable {
     /** Fails all calls and closes the socket. */
     @Override
     public void close() {
-        fail("the client was closed", null);
+        close("the client was closed");
+    }
+
+    public void close(String reason) {
+        fail(reason, null);
+    }
+
+    /** Whether the server has ended the connection because of its keepalive pings. The next one must ping less often. */
+    public boolean pingedTooOften() {
+        return pingedTooOften;
     }
 
     /** Whether the reader thread has exited. */

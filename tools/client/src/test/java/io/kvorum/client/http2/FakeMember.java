@@ -272,9 +272,14 @@ public final class FakeMember implements AutoCloseable {
 
         /** As a member does that stops. */
         public void leave(int lastLookedAt) throws IOException {
+            leave(lastLookedAt, "");
+        }
+
+        public void leave(int lastLookedAt, String debugData) throws IOException {
             ByteArrayOutputStream payload = new ByteArrayOutputStream();
             payload.writeBytes(Frames.bytes(lastLookedAt));
             payload.writeBytes(Frames.bytes(0));
+            payload.writeBytes(debugData.getBytes(StandardCharsets.US_ASCII));
             connection.frame(Frames.GO_AWAY, 0, 0, payload.toByteArray());
         }
 

@@ -45,4 +45,21 @@ class SilenceTest {
             }
         }
     }
+
+    @Test
+    void thatAlsoHoldsIfEveryCallTimesOutBeforeThePingDoes() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket client = new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort());
+                Socket accepted = server.accept()) {
+            accepted.getOutputStream().write(new byte[] {0, 0, 0, Frames.SETTINGS, 0, 0, 0, 0, 0});
+            try (Http2Connection connection = new Http2Connection(client, client, "it", "localhost", false)) {
+                for (int call = 0; call < 2; call++) {
+                    try (Http2Stream abandoned = connection.open("a/B", Map.of(), Deadline.NEVER)) {
+                        connection.tend(SOON, SOON);
+                    }
+                }
+                assertThat(connection.usable()).isFalse();
+            }
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.ctl.server;
 
 import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Output;
 import io.kvorum.client.ClientBuilder;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
@@ -8,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings for connecting to servers.
@@ -122,10 +125,11 @@ public record Connection(
      * Creates the client, which connects on its first call.
      *
      * @param retriesUnreachable whether to retry unreachable servers until the timeout expires
+     * @param warnings where streams report that they cannot reconnect; null to discard that
      * @throws ServerFailure if there is no endpoint
      * @throws IllegalArgumentException if a TLS file is unusable
      */
-    public Server open(boolean retriesUnreachable) {
+    public Server open(boolean retriesUnreachable, @Nullable Output warnings) {
         if (endpoints.isEmpty()) {
             throw new ServerFailure("", "etcdclient: no available endpoints");
         }
@@ -136,10 +140,21 @@ public record Connection(
                 .persistent(retriesUnreachable)
                 .balanced(false)
                 .user(user, password)
-                .token(token);
+                .token(token)
+                .warnings(new WarningPrinter(warnings));
         if (tls.isWanted()) {
             builder.tls(tls.options(directory));
         }
         return new Server(builder.build(), largestRequest == 0 ? REQUEST_BYTES : largestRequest, retriesUnreachable);
+    }
+
+    private record WarningPrinter(@Nullable Output output) implements Consumer<String> {
+        @Override
+        public void accept(String warning) {
+            if (output != null) {
+                output.line("Warning: " + warning);
+                output.flush();
+            }
+        }
     }
 }

@@ -96,8 +96,8 @@ public final class ConnectionFlags {
     public static Server connect(Connection connection, Invocation invocation) {
         try {
             return invocation.process() instanceof ServerPool.Owner owner
-                    ? owner.pool().get(connection, () -> connection.open(invocation.isExact()))
-                    : connection.open(invocation.isExact());
+                    ? owner.pool().get(connection, () -> connection.open(invocation.isExact(), null))
+                    : connection.open(invocation.isExact(), invocation.isExact() ? null : invocation.error());
         } catch (ServerFailure missing) {
             throw new Failure(Failure.BAD_CONNECTION, missing.message());
         } catch (IllegalArgumentException unusable) {

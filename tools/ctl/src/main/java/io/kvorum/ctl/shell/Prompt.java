@@ -80,7 +80,7 @@ final class Prompt {
     private LineReader reader(Terminal terminal) {
         Connection connection =
                 commands.connection().connection().to(commands.connection().endpoints());
-        Server server = pool.get(connection, () -> connection.open(false));
+        Server server = pool.get(connection, () -> connection.open(false, null));
         Completions completions = new Completions(commands.root(), BUILT_INS, new KeyNames(server));
         LineReader reader = LineReaderBuilder.builder()
                 .terminal(terminal)

@@ -1,0 +1,89 @@
+package io.kvorum.client;
+
+import io.kvorum.formats.CertificateNames;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.cert.CertificateException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/** Performs a client's TLS handshakes, and rereads its files when they have changed. Thread-safe. */
+final class ClientTls {
+    private final TlsOptions options;
+    private final Consumer<String> warnings;
+
+    // Guarded by this
+    private @Nullable SSLContext context;
+    private List<Object> loadedVersions = List.of();
+
+    ClientTls(TlsOptions options, Consumer<String> warnings) {
+        this.options = options;
+        this.warnings = warnings;
+    }
+
+    /** @throws IllegalArgumentException if the files are unusable at the first call. Later, they may be in the middle of a renewal */
+    synchronized SSLContext context() {
+        List<Object> versions = fileVersions();
+        if (context == null) {
+            context = options.context();
+        } else if (!versions.equals(loadedVersions)) {
+            try {
+                context = options.context();
+            } catch (IllegalArgumentException unusable) {
+                warnings.accept("cannot reload the TLS files; new connections keep using the old ones: "
+                        + unusable.getMessage());
+            }
+        }
+        loadedVersions = versions;
+        return context;
+    }
+
+    /** Does not read the files, because a pipe, as in {@code --key <(command)}, can be read only once. */
+    private List<Object> fileVersions() {
+        List<Object> versions = new ArrayList<>();
+        for (Path file : options.files()) {
+            try {
+                BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+                if (now.isRegularFile()) {
+                    versions.add(
+                            Arrays.asList(now.fileKey(), now.lastModifiedTime(), now.size(), Files.isReadable(file)));
+                }
+            } catch (IOException missing) {
+                versions.add(file);
+            }
+        }
+        return versions;
+    }
+
+    Socket handshake(Socket socket, Endpoint endpoint) throws IOException {
+        String expected = options.serverName().isEmpty() ? endpoint.serverName() : options.serverName();
+        SSLSocket transport =
+                (SSLSocket) context().getSocketFactory().createSocket(socket, expected, endpoint.port(), true);
+        SSLParameters parameters = transport.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        boolean ownCheck = CertificateNames.isRejectedByJdk(expected);
+        if (options.verified() && !ownCheck) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
+        transport.setSSLParameters(parameters);
+        transport.startHandshake();
+        if (options.verified() && ownCheck) {
+            try {
+                CertificateNames.verify(transport.getSession().getPeerCertificates()[0], expected);
+            } catch (CertificateException otherName) {
+                throw new SSLException(otherName);
+            }
+        }
+        return transport;
+    }
+}

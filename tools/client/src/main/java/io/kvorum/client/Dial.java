@@ -1,0 +1,128 @@
+package io.kvorum.client;
+
+import io.kvorum.client.http2.ChannelSocket;
+import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.http2.Http2Connection;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to one of an endpoint's addresses with staggered attempts (RFC 8305). The next attempt starts when one fails or after a short
+ * delay, and the first to complete its TLS and HTTP/2 handshakes wins. Used once.
+ */
+final class Dial {
+    private static final Duration ATTEMPT_DELAY = Duration.ofMillis(250);
+
+    private final Endpoint endpoint;
+    private final ClientTls tls;
+
+    // Guarded by this
+    private final List<ChannelSocket> pending = new ArrayList<>();
+    private @Nullable Http2Connection winner;
+    private @Nullable IOException failure;
+    private int failures;
+
+    Dial(Endpoint endpoint, ClientTls tls) {
+        this.endpoint = endpoint;
+        this.tls = tls;
+    }
+
+    /** Blocks. When it returns or throws, all other attempts are aborted. */
+    synchronized Http2Connection connect(List<SocketAddress> addresses, Deadline deadline)
+            throws IOException, InterruptedException {
+        try {
+            for (int i = 0; i < addresses.size() && winner == null && !deadline.passed(); i++) {
+                ChannelSocket socket = new ChannelSocket(addresses.get(i));
+                pending.add(socket);
+                new Attempt(socket).start();
+                await(failures + 1, deadline.share(addresses.size() - i - 1).orIn(ATTEMPT_DELAY));
+            }
+            await(addresses.size(), deadline);
+            if (winner != null) {
+                return winner;
+            }
+            throw failure instanceof SSLException || failure != null && pending.isEmpty()
+                    ? failure
+                    : new SocketTimeoutException();
+        } catch (InterruptedException closed) {
+            if (winner != null) {
+                winner.close();
+            }
+            throw closed;
+        } finally {
+            for (ChannelSocket socket : pending) {
+                discard(socket);
+            }
+        }
+    }
+
+    private void await(int totalFailures, Deadline deadline) throws InterruptedException {
+        while (winner == null && failures < totalFailures && !deadline.passed()) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline.left());
+        }
+    }
+
+    private synchronized void connected(ChannelSocket socket, Http2Connection connection) {
+        if (winner == null) {
+            winner = connection;
+            pending.remove(socket);
+            notifyAll();
+        }
+    }
+
+    private synchronized void failed(ChannelSocket socket, IOException cause) {
+        pending.remove(socket);
+        discard(socket);
+        failures++;
+        // A rejected certificate says more than another address on which nothing listens.
+        if (failure == null || failure instanceof ConnectException || cause instanceof SSLException) {
+            failure = cause;
+        }
+        notifyAll();
+    }
+
+    private static void discard(ChannelSocket socket) {
+        try {
+            socket.close();
+        } catch (IOException unused) {
+            // No request was sent on it.
+        }
+    }
+
+    private final class Attempt extends Thread {
+        private final ChannelSocket socket;
+
+        Attempt(ChannelSocket socket) {
+            super("etcd-client handshake " + endpoint.name());
+            this.socket = socket;
+            setDaemon(true);
+        }
+
+        @Override
+        public void run() {
+            try {
+                socket.connect();
+                connected(
+                        socket,
+                        new Http2Connection(
+                                endpoint.secure() ? tls.handshake(socket, endpoint) : socket,
+                                socket,
+                                endpoint.name(),
+                                endpoint.authority(),
+                                endpoint.secure()));
+            } catch (IOException unreachable) {
+                failed(socket, unreachable);
+            } catch (RuntimeException unsupported) {
+                failed(socket, new IOException(unsupported));
+            }
+        }
+    }
+}

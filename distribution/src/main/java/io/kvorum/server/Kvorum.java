@@ -51,12 +51,30 @@ public final class Kvorum implements AutoCloseable {
     private final Node node;
     private final MemberClient client;
     private final Optional<Path> temporaryDirectory;
-    private boolean closed;
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private volatile boolean closed;
 
     private Kvorum(Node node, Optional<Path> temporaryDirectory, Optional<Consumer<ClientBuilder>> clientOptions) {
         this.node = node;
         this.client = new MemberClient(node.clientAddresses(), clientOptions);
         this.temporaryDirectory = temporaryDirectory;
+        node.halted().thenAccept(stop -> {
+            if (closed) {
+                return; // a failure while closing is no halt
+            }
+            String reason = "the embedded member has stopped: " + stop.failure().getMessage();
+            client.fail(reason);
+            stopped.completeExceptionally(new ComponentException(reason, stop.failure()));
+        });
+    }
+
+    /**
+     * Completes after {@link #close}. If the member halts before, for example because its disk has failed or it was removed, this fails with
+     * a {@link ComponentException} that gives the reason, and the calls of {@link #client} fail with the same message.
+     * Call {@link #close} in that case too.
+     */
+    public CompletableFuture<Void> stopped() {
+        return stopped.copy();
     }
 
     /** Begins to describe a server. */
@@ -114,6 +132,7 @@ public final class Kvorum implements AutoCloseable {
                 client.close(); // first, or the member would wait for its open streams
             } finally {
                 node.close();
+                stopped.complete(null);
                 temporaryDirectory.ifPresent(Kvorum::deleteTree);
             }
         }

@@ -7,6 +7,7 @@ import io.kvorum.server.config.setting.UrlList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The client that an embedded member owns, created on first use. Thread-safe. */
@@ -14,6 +15,7 @@ final class MemberClient implements AutoCloseable {
     private final List<ServedAddress> addresses;
     private final Optional<Consumer<ClientBuilder>> options;
     private Optional<EtcdClient> client = Optional.empty();
+    private final CompletableFuture<String> halted = new CompletableFuture<>();
     private boolean closed;
 
     MemberClient(List<ServedAddress> addresses, Optional<Consumer<ClientBuilder>> options) {
@@ -34,8 +36,14 @@ final class MemberClient implements AutoCloseable {
             ClientBuilder builder = EtcdClient.to(List.of(endpoint()));
             options.ifPresent(configure -> configure.accept(builder));
             client = Optional.of(builder.build());
+            halted.thenAccept(client.get()::close);
         }
         return client.get();
+    }
+
+    /** Makes the client fail with this message, even if it is created later. */
+    void fail(String reason) {
+        halted.complete(reason);
     }
 
     String endpoint() {

@@ -10,8 +10,13 @@ import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
 import io.kvorum.client.recipe.DistributedLock;
 import io.kvorum.client.recipe.Ownership;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class MemberClientTest {
     private final Kvorum.Builder builder = Kvorum.embedded().inMemory().port(0);
@@ -29,6 +34,7 @@ final class MemberClientTest {
         }
         // An open client would keep reconnecting until the lease expires.
         assertThat(lock.lost()).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(server.stopped()).isCompleted();
         assertThatThrownBy(server::client).hasMessage("the embedded server is closed");
     }
 
@@ -68,6 +74,33 @@ final class MemberClientTest {
     void needsGrpc() {
         try (Kvorum server = builder.setting("client-transports", "http").start()) {
             assertThatThrownBy(server::client).hasMessageContaining("kvorum-transport-grpc");
+        }
+    }
+
+    @Test
+    void failsWithTheReasonWhenTheMemberHalts(@TempDir Path directory) throws Exception {
+        try (Kvorum server = Kvorum.embedded()
+                .dataDirectory(directory.resolve("data"))
+                .port(0)
+                .start()) {
+            DistributedLock lock = DistributedLock.of(server.client(), "lock").withTtl(Duration.ofDays(1));
+            Ownership held = lock.lock();
+            List<CompletableFuture<?>> waiting =
+                    List.of(server.stopped(), lock.lockAsync(), server.client().async(() -> lock.lock()));
+
+            Files.move(directory.resolve("data"), directory.resolve("moved"));
+
+            for (CompletableFuture<?> future : waiting) {
+                assertThat(future)
+                        .failsWithin(Duration.ofMinutes(1))
+                        .withThrowableThat()
+                        .withMessageContainingAll(
+                                "the embedded member has stopped",
+                                directory.resolve("data").toString());
+            }
+            assertThat(held.lost()).succeedsWithin(Duration.ofMinutes(1));
+            assertThatThrownBy(() -> server.client().get("key"))
+                    .hasMessageContaining("the embedded member has stopped");
         }
     }
 }

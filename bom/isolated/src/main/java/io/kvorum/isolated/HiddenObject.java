@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** An object of the hidden server, called by reflection. Only the JDK's types cross this boundary. */
 record HiddenObject(Object target) {
     /** Shared by all members in the JVM, so that the server's classes are loaded once. */
-    private static @Nullable ClassLoader loader;
+    private static @Nullable NestedLoader loader;
 
     /** Calls a static method without arguments. */
     static HiddenObject create(String className, String method) {
@@ -26,7 +26,7 @@ record HiddenObject(Object target) {
         }
     }
 
-    private static synchronized ClassLoader loader() {
+    static synchronized NestedLoader loader() {
         if (loader == null) {
             loader = NestedLoader.beside(HiddenObject.class, hasSlf4j2() ? List.of("org.slf4j.") : List.of());
         }

@@ -6,6 +6,7 @@ import io.kvorum.spi.ComponentException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +26,35 @@ import org.jspecify.annotations.Nullable;
 public final class Kvorum implements AutoCloseable {
     private final HiddenObject server;
     private final Consumer<ClientBuilder> clientOptions;
+    private final CompletableFuture<String> halted = new CompletableFuture<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private @Nullable EtcdClient client;
     private boolean closed;
 
     private Kvorum(Object server, Consumer<ClientBuilder> clientOptions) {
         this.server = new HiddenObject(server);
         this.clientOptions = clientOptions;
+        ClassLoader application = Thread.currentThread().getContextClassLoader();
+        CompletableFuture<?> hidden = this.server.get(CompletableFuture.class, "stopped");
+        hidden.whenComplete((done, failure) -> {
+            if (failure != null) {
+                HiddenObject.withContext(
+                        application, () -> halt(HiddenObject.visible(Objects.requireNonNull(failure.getCause()))));
+            }
+        });
+    }
+
+    private boolean halt(RuntimeException reason) {
+        halted.complete(reason.getMessage());
+        return stopped.completeExceptionally(reason);
+    }
+
+    /**
+     * Completes after {@link #close}. If the member halts before, this fails with a {@link ComponentException} that gives the reason, and
+     * the calls of {@link #client} fail with the same message.
+     */
+    public CompletableFuture<Void> stopped() {
+        return stopped.copy();
     }
 
     /** Returns a builder with the default settings. */
@@ -56,6 +80,7 @@ public final class Kvorum implements AutoCloseable {
             ClientBuilder builder = EtcdClient.to(List.of(server.get(String.class, "grpcEndpoint")));
             clientOptions.accept(builder);
             client = builder.build();
+            halted.thenAccept(client::close);
         }
         return client;
     }
@@ -74,7 +99,12 @@ public final class Kvorum implements AutoCloseable {
                 created.close();
             }
         } finally {
-            server.run("close");
+            Unloading.onOwnThread("kvorum-close", () -> {
+                server.run("close");
+                Unloading.releaseChronicle();
+                return server;
+            });
+            stopped.complete(null);
         }
     }
 
@@ -134,7 +164,8 @@ public final class Kvorum implements AutoCloseable {
          * @throws ComponentException if a setting is invalid or the member cannot start
          */
         public Kvorum start() {
-            return new Kvorum(builder.get(Object.class, "start"), clientOptions);
+            return new Kvorum(
+                    Unloading.onOwnThread("kvorum-start", () -> builder.get(Object.class, "start")), clientOptions);
         }
 
         /** Runs {@link #start} on its own thread. Cancelling the future, or completing it with {@code orTimeout}, stops the member. */

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -85,12 +86,21 @@ public final class NestedLoader extends ClassLoader {
 
     /** The platform class loader also finds the classes on the application's module path, so its result is checked. */
     private Class<?> jdkClass(String name) throws ClassNotFoundException {
+        if (name.startsWith("jdk.jfr.")) {
+            // Netty would register a listener with the flight recorder, which keeps this loader forever.
+            throw new ClassNotFoundException(name);
+        }
         Class<?> type = super.loadClass(name, false);
         String module = type.getModule().getName();
         if (module != null && !module.startsWith("java.") && !module.startsWith("jdk.")) {
             throw new ClassNotFoundException(name);
         }
         return type;
+    }
+
+    /** Returns a class of the server if it is in use, without loading it. */
+    public Optional<Class<?>> loaded(String name) {
+        return Optional.ofNullable(findLoadedClass(name));
     }
 
     private static String fileOf(String className) {

@@ -1,5 +1,6 @@
 package io.kvorum.server.wiring;
 
+import io.kvorum.server.runtime.Uninterruptibly;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageImages;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks the latest flush of a storage, so that the flush at shutdown does not overlap it. Shutdown cannot use the engine's
@@ -59,15 +59,22 @@ final class FlushTrackingStorage extends StorageDecorator {
      */
     void flushAndClose(Duration limit) {
         try (backend) {
-            CompletableFuture<Boolean> timeout =
-                    new CompletableFuture<Boolean>().completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
-            CompletableFuture<Void> running = latestFlush.toCompletableFuture();
-            CompletableFuture.anyOf(running, timeout).join();
-            if (running.isDone() && !running.isCompletedExceptionally()) {
-                CompletableFuture.anyOf(flush().toCompletableFuture(), timeout).join();
+            long deadline = System.nanoTime() + limit.toNanos();
+            if (awaitFlush(latestFlush, deadline)) {
+                awaitFlush(flush(), deadline);
             }
         } finally {
             closed = true;
         }
+    }
+
+    /** Returns false at the deadline, and throws if the flush has failed. */
+    private static boolean awaitFlush(CompletionStage<Void> flush, long deadline) {
+        CompletableFuture<Void> future = flush.toCompletableFuture();
+        boolean done = Uninterruptibly.await(future, deadline);
+        if (done) {
+            future.join();
+        }
+        return done;
     }
 }

@@ -6,8 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -49,15 +47,13 @@ public final class OpenResources implements AutoCloseable {
         Thread closer = new Thread(() -> end.complete(failureOf(resource.closeable())), "kvorum-close");
         closer.setDaemon(true);
         closer.start();
-        try {
-            // Whoever interrupts the caller does not spare the parts below their closing: join() waits all the same.
-            end.orTimeout(resource.limit().toMillis(), TimeUnit.MILLISECONDS)
-                    .join()
+        if (Uninterruptibly.await(end, System.nanoTime() + resource.limit().toNanos())) {
+            end.join()
                     .ifPresent(failure -> LogFields.at(LOG, Level.WARN)
                             .setCause(failure)
                             .addKeyValue("part", resource.name())
                             .log("failed to close a component"));
-        } catch (CompletionException overdue) {
+        } else {
             LogFields.at(LOG, Level.ERROR)
                     .setCause(whereItIs(closer))
                     .addKeyValue("part", resource.name())

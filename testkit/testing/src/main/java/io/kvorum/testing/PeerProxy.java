@@ -56,7 +56,11 @@ public final class PeerProxy implements AutoCloseable {
 
     /** Delays the traffic to and from one process. Zero removes the delay. */
     public void delay(long processId, Duration delay) {
-        delays.put(processId, delay);
+        if (delay.isZero()) {
+            delays.remove(processId);
+        } else {
+            delays.put(processId, delay);
+        }
     }
 
     /** Removes all faults, and closes the connections that have lost data. */
@@ -73,11 +77,11 @@ public final class PeerProxy implements AutoCloseable {
     }
 
     private void serve(TcpProxy.Connection connection) throws IOException {
-        long processId = SocketOwners.processOf(connection.client().getPort());
-        TcpProxy.Pump pump = (from, to) -> forward(connection, processId, from, to);
+        Owner owner = new Owner(connection.client().getPort());
+        TcpProxy.Pump pump = (from, to) -> forward(connection, owner, from, to);
         try (connection) {
-            if (isCut(processId)) {
-                noteLoss(connection, processId);
+            if (isCut(owner)) {
+                noteLoss(connection, owner);
                 connection.client().getInputStream().transferTo(OutputStream.nullOutputStream());
             } else {
                 connection.relay(target, pump, pump);
@@ -87,29 +91,32 @@ public final class PeerProxy implements AutoCloseable {
         }
     }
 
-    private void forward(TcpProxy.Connection connection, long processId, InputStream from, OutputStream to)
+    private void forward(TcpProxy.Connection connection, Owner owner, InputStream from, OutputStream to)
             throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         try (DelayLine out = new DelayLine(to)) {
             for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
-                if (isCut(processId) || damaged.contains(connection)) {
-                    noteLoss(connection, processId);
+                if (isCut(owner) || damaged.contains(connection)) {
+                    noteLoss(connection, owner);
                 } else {
-                    out.send(buffer, count, delays.getOrDefault(processId, Duration.ZERO));
+                    out.send(
+                            buffer,
+                            count,
+                            delays.isEmpty() ? Duration.ZERO : delays.getOrDefault(owner.pid(), Duration.ZERO));
                 }
             }
         }
     }
 
-    private boolean isCut(long processId) {
-        return allCut || cutProcesses.contains(processId);
+    private boolean isCut(Owner owner) {
+        return allCut || !cutProcesses.isEmpty() && cutProcesses.contains(owner.pid());
     }
 
     /** Records dropped data. A concurrent heal may have missed the connection, so it is then closed here. */
-    private void noteLoss(TcpProxy.Connection connection, long processId) {
+    private void noteLoss(TcpProxy.Connection connection, Owner owner) {
         damaged.add(connection);
         swallowed.incrementAndGet();
-        if (!isCut(processId)) {
+        if (!isCut(owner)) {
             connection.close();
         }
     }
@@ -118,5 +125,22 @@ public final class PeerProxy implements AutoCloseable {
     @Override
     public void close() {
         proxy.close();
+    }
+
+    /** The process that has connected. Finding it scans all open files of the machine, so that waits until a fault needs it. */
+    private static final class Owner {
+        private final int port;
+        private long pid;
+
+        Owner(int port) {
+            this.port = port;
+        }
+
+        synchronized long pid() {
+            if (pid == 0) {
+                pid = SocketOwners.processOf(port);
+            }
+            return pid;
+        }
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a start takes, as far as it is the same on every machine. Who needs more raises a bound here, and says why. */
 final class StartCostIT {
+    /** On two cores; several pools grow with their number. */
     private static final int THREADS_MAX = 40;
 
     /** Most of it is the log's: a small segment, and a large one that is made ready meanwhile. */
@@ -23,7 +24,11 @@ final class StartCostIT {
 
     @Test
     void aMemberThatHasAnsweredOnePutHasFewThreadsAndSmallFiles() throws Exception {
-        try (ServerProcess server = ServerProcess.in(directory).start();
+        try (ServerProcess server = ServerProcess.in(directory)
+                        .variable(
+                                "KVORUM_JAVA_OPTS",
+                                PackagedServer.javaOptions("-XX:MaxRAM=512m") + " -XX:ActiveProcessorCount=2")
+                        .start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             client.put("key", "value");
             assertThat(Http.metric(server.endpoint(), "jvm_threads_current")).isLessThan(THREADS_MAX);

@@ -1220,6 +1220,41 @@
         <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
       </properties>
     </profile>
+    <!-- Coverage of the state, the engine and Raft by the tests of all modules; see CONTRIBUTING.md -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <kvorum.test.compiler>-XX:TieredStopAtLevel=1 @{kvorum.test.agent}</kvorum.test.compiler>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <propertyName>kvorum.test.agent</propertyName>
+              <destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</destFile>
+              <dataFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</dataFile>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>io.kvorum.state.*</include>
+                    <include>io.kvorum.engine.*</include>
+                    <include>io.kvorum.raft.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Javadoc jars, for mvn install -->
     <profile>
       <id>javadoc</id>

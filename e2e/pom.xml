@@ -20,7 +20,7 @@
     <kvorum.e2e.tmpdir>${java.io.tmpdir}</kvorum.e2e.tmpdir>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Most tests here wait for servers more than they compute: two classes at a time, and four in the full tier -->
+    <!-- Most tests here wait for servers more than they compute: two classes at a time, and three in the full tier -->
     <kvorum.e2e.forks>2</kvorum.e2e.forks>
   </properties>
 
@@ -347,7 +347,7 @@
       <id>full</id>
       <properties>
         <kvorum.failures.long>true</kvorum.failures.long>
-        <kvorum.e2e.forks>4</kvorum.e2e.forks>
+        <kvorum.e2e.forks>3</kvorum.e2e.forks>
       </properties>
     </profile>
     <!-- See the root POM -->
@@ -355,7 +355,7 @@
       <id>rest</id>
       <properties>
         <kvorum.failures.long>true</kvorum.failures.long>
-        <kvorum.e2e.forks>4</kvorum.e2e.forks>
+        <kvorum.e2e.forks>3</kvorum.e2e.forks>
       </properties>
     </profile>
     <!-- The long form of FailuresIT: real members killed, paused, cut off, replaced, again and again -->

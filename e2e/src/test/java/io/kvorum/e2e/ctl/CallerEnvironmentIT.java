@@ -78,8 +78,8 @@ final class CallerEnvironmentIT {
     @ValueSource(strings = {"kvorum", "kvorumctl", "kvorumutl", "local-cluster", "../../../../kvorum"})
     void noLauncherOverwritesAVariable(String launcher) throws IOException {
         Path home = Files.createDirectories(directory.resolve("distribution/target/kvorum-1"));
-        run("mkdir jdk jdk/bin && cp -r " + BIN + " " + BIN + "/../conf " + home + " && cp " + BIN
-                + "/../../../../kvorum . && mkdir "
+        run("mkdir jdk jdk/bin && cp -r '" + BIN + "' '" + BIN + "/../conf' " + home + " && cp '" + BIN
+                + "'/../../../../kvorum . && mkdir "
                 + home + "/lib && printf '#!/bin/sh\\nenv >>%s/seen\\n' " + directory
                 + " >jdk/bin/java && chmod +x jdk/bin/java");
         Path script = home.resolve("bin").resolve(launcher);

@@ -2,7 +2,6 @@ package io.kvorum.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.Programs;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
@@ -19,29 +18,15 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first screen of the README, away from this checkout: in a clone, and with the unpacked archive. */
+/** The first screen of the README, with the unpacked archive. {@code .ci/newcomer} starts from a clone instead. */
 @OnRequest
 final class FirstStepsIT {
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
-    /** A clone is built first. */
-    private static final Duration LIMIT = Duration.ofMinutes(12);
+    private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @TempDir
     Path directory;
-
-    @Test
-    void aCloneBuildsAndServes() throws IOException {
-        Programs.require("git");
-        run(directory, "git", "clone", "--quiet", "file://" + CHECKOUT, "clone");
-        Path clone = directory.resolve("clone");
-        assertThat(firstSteps(clone, clone.resolve("kvorum"))).contains("OK", "foo\nbar", "\"value\":\"YmFy\"");
-        assertThat(clone.resolve("testkit/tck/target/classes/io/kvorum/tck/KilledProcess.class"))
-                .doesNotExist();
-        assertThat(clone.resolve("simulation/target/classes/io/kvorum/simulation/Simulate.class"))
-                .doesNotExist();
-        assertThat(Files.readString(directory.resolve("server.log"))).doesNotContain("building the startup cache");
-    }
 
     @Test
     void theArchiveServesWhereItIsUnpacked() throws IOException {

@@ -45,7 +45,7 @@ final class LauncherIT {
         Path script = Files.createDirectory(directory.resolve("bin")).resolve("kvorum");
         Files.writeString(script, """
             #!/bin/sh
-            ETCD_NAME=m\u00fcnchen LC_ALL=POSIX JAVA_HOME=%s exec %s --data-dir=d\u00e4t --warning-apply-duration=9\u00b5s "$@"
+            ETCD_NAME=m\u00fcnchen LC_ALL=POSIX JAVA_HOME='%s' exec '%s' --data-dir=d\u00e4t --warning-apply-duration=9\u00b5s "$@"
             """.formatted(JAVA_HOME, PACKAGED.resolve("bin/kvorum")));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         try (ServerProcess server =
@@ -67,7 +67,7 @@ final class LauncherIT {
         Files.writeString(script, """
             #!/bin/sh
             ulimit -n 150
-            JAVA_HOME=%s exec %s "$@"
+            JAVA_HOME='%s' exec '%s' "$@"
             """.formatted(JAVA_HOME, PACKAGED.resolve("bin/kvorum")));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         try (ServerProcess server = ServerProcess.packagedIn(directory, directory)) {

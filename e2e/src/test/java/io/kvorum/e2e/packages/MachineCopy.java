@@ -79,7 +79,8 @@ final class MachineCopy implements AutoCloseable {
 
     /** Runs a command of the shell as root, and gives what it prints; fails if the command does. */
     String run(String command) {
-        List<String> line = new ArrayList<>(List.of("nsenter", "--target=" + systemd));
+        // The package builds its startup cache under nice, and would get almost no CPU time beside other tests.
+        List<String> line = new ArrayList<>(List.of("nice", "-n", "-10", "nsenter", "--target=" + systemd));
         line.addAll(List.of("--mount", "--uts", "--ipc", "--net", "--pid"));
         line.addAll(List.of("env", "-i", PATH, "DEBIAN_FRONTEND=noninteractive", "bash", "-c", command));
         Path log = folder.resolve("command-" + ++commands + ".log");

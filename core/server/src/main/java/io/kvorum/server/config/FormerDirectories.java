@@ -5,8 +5,7 @@ import io.kvorum.server.config.source.Findings;
 import io.kvorum.server.config.source.Given;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.File;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,6 +41,6 @@ record FormerDirectories(Map<String, Given> given, Findings findings) {
     }
 
     private static boolean exists(String directory) {
-        return Files.isDirectory(Path.of(directory));
+        return new File(directory).isDirectory(); // Path.of throws if the locale cannot encode the name
     }
 }

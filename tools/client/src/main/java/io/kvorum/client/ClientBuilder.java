@@ -4,6 +4,8 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.RuntimeVersion;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.client.Login.Secret;
+import io.kvorum.client.background.Warnings;
+import io.kvorum.client.http2.Endpoint;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.kvorum.client;
 
+import io.kvorum.client.http2.Dial;
+import io.kvorum.client.http2.Endpoint;
 import io.kvorum.formats.CertificateNames;
 import java.io.IOException;
 import java.net.Socket;
@@ -18,7 +20,7 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** Performs a client's TLS handshakes, and rereads its files when they have changed. Thread-safe. */
-final class ClientTls {
+final class ClientTls implements Dial.Tls {
     private final TlsOptions options;
     private final Consumer<String> warnings;
 
@@ -65,7 +67,8 @@ final class ClientTls {
         return versions;
     }
 
-    Socket handshake(Socket socket, Endpoint endpoint) throws IOException {
+    @Override
+    public Socket handshake(Socket socket, Endpoint endpoint) throws IOException {
         String expected = options.serverName().isEmpty() ? endpoint.serverName() : options.serverName();
         SSLSocket transport =
                 (SSLSocket) context().getSocketFactory().createSocket(socket, expected, endpoint.port(), true);

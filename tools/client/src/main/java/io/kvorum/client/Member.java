@@ -2,6 +2,8 @@ package io.kvorum.client;
 
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.http2.Dial;
+import io.kvorum.client.http2.Endpoint;
 import io.kvorum.client.http2.Failures;
 import io.kvorum.client.http2.Http2Connection;
 import java.io.IOException;

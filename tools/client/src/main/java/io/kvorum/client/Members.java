@@ -2,6 +2,7 @@ package io.kvorum.client;
 
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.http2.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,7 @@
 package io.kvorum.client;
 
 import io.kvorum.client.Login.Secret;
+import io.kvorum.client.http2.Endpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

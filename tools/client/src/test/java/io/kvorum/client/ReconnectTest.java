@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.client.http2.Deadline;
+import io.kvorum.client.http2.Dial;
+import io.kvorum.client.http2.Endpoint;
 import io.kvorum.client.http2.FakeMember;
 import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;

@@ -1,10 +1,10 @@
-package io.kvorum.client;
+package io.kvorum.client.background;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes warnings to the application's listener, or logs them if there is none. */
-record Warnings(@Nullable Consumer<String> listener) implements Consumer<String> {
+public record Warnings(@Nullable Consumer<String> listener) implements Consumer<String> {
     @Override
     public void accept(String warning) {
         try {

@@ -1,10 +1,8 @@
-package io.kvorum.client;
+package io.kvorum.client.http2;
 
-import io.kvorum.client.http2.ChannelSocket;
-import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Connection;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -18,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Connects to one of an endpoint's addresses with staggered attempts (RFC 8305). The next attempt starts when one fails or after a short
  * delay, and the first to complete its TLS and HTTP/2 handshakes wins. Used once.
  */
-final class Dial {
+public final class Dial {
     private static final Duration ATTEMPT_DELAY = Duration.ofMillis(250);
 
     private final Endpoint endpoint;
-    private final ClientTls tls;
+    private final Tls tls;
 
     // Guarded by this
     private final List<ChannelSocket> pending = new ArrayList<>();
@@ -30,13 +28,18 @@ final class Dial {
     private @Nullable IOException failure;
     private int failures;
 
-    Dial(Endpoint endpoint, ClientTls tls) {
+    /** Secures the connections of an endpoint that uses TLS. */
+    public interface Tls {
+        Socket handshake(Socket socket, Endpoint endpoint) throws IOException;
+    }
+
+    public Dial(Endpoint endpoint, Tls tls) {
         this.endpoint = endpoint;
         this.tls = tls;
     }
 
     /** Blocks. When it returns or throws, all other attempts are aborted. */
-    synchronized Http2Connection connect(List<SocketAddress> addresses, Deadline deadline)
+    public synchronized Http2Connection connect(List<SocketAddress> addresses, Deadline deadline)
             throws IOException, InterruptedException {
         try {
             for (int i = 0; i < addresses.size() && winner == null && !deadline.passed(); i++) {

@@ -1,4 +1,4 @@
-package io.kvorum.client;
+package io.kvorum.client.http2;
 
 import io.kvorum.formats.ServerUrl;
 import java.net.InetAddress;
@@ -17,7 +17,7 @@ import java.util.List;
  * @param name as the user wrote it
  * @param authority host and port, for the {@code :authority} header
  */
-record Endpoint(String name, String authority, String host, int port, boolean secure) {
+public record Endpoint(String name, String authority, String host, int port, boolean secure) {
     private static final int DEFAULT_PORT = 2379;
 
     /** The port of a Unix domain socket, whose path is in {@code host}. */
@@ -29,7 +29,7 @@ record Endpoint(String name, String authority, String host, int port, boolean se
      * @param tls whether the last form means TLS
      * @throws IllegalArgumentException if it is none of them
      */
-    static Endpoint of(String text, boolean tls) {
+    public static Endpoint of(String text, boolean tls) {
         if (text.strip().startsWith("unix://") || text.strip().startsWith("unixs://")) {
             String path = text.substring(text.indexOf("://") + 3).strip();
             if (!StandardCharsets.UTF_8.newEncoder().canEncode(path)) {
@@ -59,7 +59,7 @@ record Endpoint(String name, String authority, String host, int port, boolean se
     }
 
     /** Resolves the host name. Blocks. */
-    List<SocketAddress> addresses() throws UnknownHostException {
+    public List<SocketAddress> addresses() throws UnknownHostException {
         if (port == UNIX_SOCKET_PORT) {
             return List.of(UnixDomainSocketAddress.of(host));
         }
@@ -71,7 +71,7 @@ record Endpoint(String name, String authority, String host, int port, boolean se
     }
 
     /** The name that the server's certificate must have. As in etcd's clients, that of a Unix domain socket is its file name. */
-    String serverName() {
+    public String serverName() {
         return port == UNIX_SOCKET_PORT
                 ? Path.of(host).getFileName().toString().replaceFirst(":.*", "")
                 : host.replaceAll("[\\[\\]]", "");

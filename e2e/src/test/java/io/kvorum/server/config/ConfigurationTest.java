@@ -251,7 +251,7 @@ final class ConfigurationTest {
         assertThat(byFlag).hasMessageContaining(cause);
         ConfigurationException byFile = refusal(Map.of(), "--config-file", file("listen-peer-urls: " + url));
         assertThat(byFile.exitCode()).isEqualTo(1);
-        assertThat(byFile).hasMessage("unexpected error setting up listen-peer-urls: " + cause);
+        assertThat(byFile).hasMessage("unexpected error setting up listen-peer-urls: " + cause + " (line 1)");
     }
 
     @Test

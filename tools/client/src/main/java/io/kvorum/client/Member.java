@@ -158,11 +158,7 @@ final class Member {
         if (previous != null && previous.pingedTooOften()) {
             pingInterval = pingInterval.multipliedBy(2);
         }
-        for (Http2Connection old : connections) {
-            if (old.ended()) {
-                connections.remove(old);
-            }
-        }
+        connections.removeIf(Http2Connection::ended);
         connections.add(made);
         connection = made;
         connector = null;

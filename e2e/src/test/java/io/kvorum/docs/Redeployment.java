@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Redeployment {
     private Redeployment() {}
 
-    /** @param jars of the application */
+    /** Takes the jars of the application as arguments. */
     public static void main(String[] jars) throws Exception {
         URL[] urls = new URL[jars.length];
         for (int i = 0; i < jars.length; i++) {

@@ -99,7 +99,7 @@ final class Members {
         }
     }
 
-    /** Runs a task on a thread that {@link #close} waits for. The task must exit when {@link #pause} returns false or calls fail. */
+    /** Runs a task on a thread that {@link #join} waits for. The task must exit when {@link #pause} returns false or calls fail. */
     void start(String name, Runnable task) {
         lock.lock();
         try {

@@ -40,4 +40,9 @@ public interface NodeHealth {
     default Optional<String> connectionProblem() {
         return Optional.empty();
     }
+
+    /** Why this member makes no progress in syncing its log, applying entries or flushing its storage; empty if it does. */
+    default Optional<String> stall() {
+        return Optional.empty();
+    }
 }

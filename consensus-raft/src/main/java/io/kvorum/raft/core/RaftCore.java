@@ -262,7 +262,7 @@ public final class RaftCore implements Transitions {
      * Output: what is to be done; empty when there is nothing.
      *
      * @param mayStore false while too much waits for the log: entries stay here and go out together later
-     * @param committedMax how many committed entries can be taken now
+     * @param committedMax how many committed entries can be taken now; one result holds about as many bytes as one append message
      */
     public Optional<Ready> takeReady(boolean mayStore, int committedMax) {
         role.beforeReady();
@@ -302,7 +302,10 @@ public final class RaftCore implements Transitions {
                 member.outbox().takeMessages(),
                 promises ? member.outbox().takePromises() : List.of(),
                 member.log().pipeline().unstoredSequence(),
-                delivers ? member.log().takeCommitted(committedMax, member.heldIndex()) : List.of(),
+                delivers
+                        ? member.log()
+                                .takeCommitted(committedMax, member.settings().appendBytesMax(), member.heldIndex())
+                        : List.of(),
                 member.outbox().takeReads(),
                 member.outbox().takeFailedReads(),
                 member.outbox().takeRefused(),

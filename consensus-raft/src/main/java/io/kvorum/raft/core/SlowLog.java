@@ -10,7 +10,7 @@ import java.util.Comparator;
  * slow sync.
  */
 final class SlowLog {
-    /** Consecutive slow samples before the first transfer. Doubles after each attempt, because writes wait during one. */
+    /** Consecutive slow samples before a transfer. Each attempt doubles it, because writes wait during one; fast samples undo that. */
     private static final int SLOW_SAMPLES = 10;
 
     /** The leader's next action. */
@@ -42,6 +42,9 @@ final class SlowLog {
         others.tick(member.log().lastIndex(), acknowledged);
         if (own.tick(member.log().lastIndex(), stored)) {
             slowSamples = own.ticks() > 2L * others.ticks() ? slowSamples + 1 : 0;
+            if (slowSamples == 0) {
+                slowSamplesMax = Math.max(SLOW_SAMPLES, slowSamplesMax - 1);
+            }
         }
         if (stall.tick() && acknowledged > stored && stall.ticks() > 2L * others.ticks()) {
             return Verdict.STEP_DOWN;

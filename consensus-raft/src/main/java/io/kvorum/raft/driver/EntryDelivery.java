@@ -2,6 +2,7 @@ package io.kvorum.raft.driver;
 
 import io.kvorum.raft.core.log.LogEntry;
 import io.kvorum.raft.core.outcome.LeaderView;
+import io.kvorum.raft.driver.log.LogBacklog;
 import io.kvorum.raft.driver.log.RecordedEntries;
 import io.kvorum.raft.driver.mail.Mailbox;
 import io.kvorum.spi.consensus.AppliedState;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
@@ -28,9 +30,10 @@ final class EntryDelivery {
     /** Entries that may wait here; further ones wait in the core. */
     private static final int WAITING_MAX = 8192;
 
+    private static final long WAITING_BYTES_MAX = 4 << 20;
     private static final int BATCH_ENTRIES_MAX = 1000;
     private static final long BATCH_BYTES_MAX = 1 << 20;
-    /** What a restart may have to apply again; also bounds the memory that it needs for that. */
+    /** What a restart may have to apply again. */
     private static final long DURABLE_AFTER_BYTES = 64 << 20;
 
     private static final Duration DURABLE_INTERVAL = Duration.ofSeconds(10);
@@ -42,12 +45,16 @@ final class EntryDelivery {
     private final LongConsumer onDurable;
     private final Signal signal;
     private final Mailbox<LogEntry> waiting = new Mailbox<>(WAITING_MAX);
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final LogBacklog backlog;
     private final AtomicBoolean becomingDurable = new AtomicBoolean();
     private volatile LeaderView view;
     private volatile boolean roomWanted;
     private volatile boolean stopped;
     private volatile long appliedIndex;
     private volatile long logDurableIndex;
+    private volatile long flushedIndex;
+    private volatile boolean flushWanted;
 
     /** The last entry that was queued. Raft lane. */
     private long queuedIndex;
@@ -77,6 +84,7 @@ final class EntryDelivery {
             NodeRuntime runtime,
             ReplicatedStateMachine machine,
             long appliedIndex,
+            LogBacklog backlog,
             long durableAfterEntries,
             Signal raft,
             LongConsumer onDurable) {
@@ -84,7 +92,9 @@ final class EntryDelivery {
         this.machine = machine;
         this.appliedIndex = appliedIndex;
         this.askedIndex = appliedIndex;
-        this.logDurableIndex = appliedIndex;
+        this.flushedIndex = appliedIndex;
+        this.logDurableIndex = backlog.lastIndex();
+        this.backlog = backlog;
         this.durableAfterEntries = durableAfterEntries;
         this.raft = raft;
         this.onDurable = onDurable;
@@ -92,6 +102,7 @@ final class EntryDelivery {
     }
 
     void start() {
+        backlog.start(signal);
         runtime.schedule(machine.lane(), DURABLE_INTERVAL, this::durableInterval);
     }
 
@@ -101,10 +112,20 @@ final class EntryDelivery {
 
     /** How many entries are taken now; when there is no room, the raft lane is woken up as soon as there is. */
     int room() {
-        int room = WAITING_MAX - waiting.size();
+        int room = freeSlots();
         roomWanted = room == 0;
         // Looked at again: what was taken before room was known to be wanted has woken nobody up.
-        return roomWanted ? WAITING_MAX - waiting.size() : room;
+        return roomWanted ? freeSlots() : room;
+    }
+
+    private int freeSlots() {
+        return waitingBytes.get() < WAITING_BYTES_MAX ? WAITING_MAX - waiting.size() : 0;
+    }
+
+    /** Requests a flush ahead of the schedule, so that the log can be truncated. Any thread. */
+    void flushSoon() {
+        flushWanted = true;
+        signal.raise();
     }
 
     /** Entries that wait. Any thread. */
@@ -114,12 +135,15 @@ final class EntryDelivery {
 
     /** Takes entries; only the raft lane, and no more than there is room for. */
     void apply(List<LogEntry> entries) {
+        long bytes = 0;
         for (LogEntry entry : entries) {
             if (!waiting.offer(entry)) {
                 throw new IllegalStateException("the delivery queue cannot hold this many entries");
             }
             queuedIndex = entry.index();
+            bytes += entry.bytes();
         }
+        waitingBytes.addAndGet(bytes);
         signal.raise();
     }
 
@@ -165,8 +189,9 @@ final class EntryDelivery {
         long bytes = 0;
         int count = 0;
         long leadingTerm = 0;
+        boolean replaying = !backlog.isDone();
         while (count < BATCH_ENTRIES_MAX && bytes < BATCH_BYTES_MAX && leadingTerm == 0) {
-            LogEntry entry = waiting.poll();
+            LogEntry entry = replaying ? backlog.poll() : waiting.poll();
             if (entry == null) {
                 break;
             }
@@ -180,6 +205,7 @@ final class EntryDelivery {
         // After the entries were taken, so that those of a fast log never count as ahead of it.
         machine.onLogDurable(logDurableIndex);
         if (count > 0) {
+            waitingBytes.addAndGet(replaying ? 0 : -bytes);
             applyBatch(bytes);
         }
         if (leadingTerm != 0) {
@@ -187,13 +213,13 @@ final class EntryDelivery {
         }
         takeOver();
         askForDurability();
-        if (!waiting.isEmpty()) {
+        if (replaying ? count > 0 : !waiting.isEmpty()) {
             signal.raise();
         }
     }
 
     private void takeOver() {
-        if (takeover != null && waiting.isEmpty() && running == null) {
+        if (takeover != null && backlog.isDone() && waiting.isEmpty() && running == null) {
             running = takeover;
             takeover = null;
             machine.onLogDurable(logDurableIndex);
@@ -260,15 +286,24 @@ final class EntryDelivery {
 
     private void durableInterval() {
         if (!stopped) {
-            if (appliedIndex > askedIndex && running == null) {
+            if (hasUnflushed() && running == null) {
                 makeDurable();
             }
             runtime.schedule(machine.lane(), DURABLE_INTERVAL, this::durableInterval);
         }
     }
 
+    /** A flush leaves out the entries that were applied ahead of the log. */
+    private boolean hasUnflushed() {
+        return Math.min(appliedIndex, logDurableIndex) > flushedIndex;
+    }
+
     private void askForDurability() {
         boolean due = appliedIndex - askedIndex >= durableAfterEntries || bytesSinceAsked >= DURABLE_AFTER_BYTES;
+        if (flushWanted) {
+            flushWanted = false;
+            due |= hasUnflushed();
+        }
         if (due && running == null) {
             makeDurable();
         }
@@ -286,10 +321,11 @@ final class EntryDelivery {
         bytesSinceAsked = 0;
         CompletionStage<Long> durable = machine.makeDurable();
         durable.whenComplete((index, failure) -> {
-            becomingDurable.set(false);
             if (failure == null) {
+                flushedIndex = index;
                 onDurable.accept(index);
             }
+            becomingDurable.set(false);
             then.accept(index, failure);
             signal.raise();
         });

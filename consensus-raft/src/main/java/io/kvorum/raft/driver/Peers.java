@@ -113,7 +113,7 @@ final class Peers implements PeerReceiver {
     @Override
     public void onMessage(MemberId from, Bytes encoded) {
         try {
-            inbox.offer(new Mail.Incoming(from, arriving.read(from, encoded)));
+            inbox.offer(new Mail.Incoming(from, arriving.read(from, encoded), encoded.length()));
         } catch (ImplausibleMessageException refusal) {
             refuse(from, refusal);
         }

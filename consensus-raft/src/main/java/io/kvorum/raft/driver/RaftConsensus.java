@@ -9,6 +9,7 @@ import io.kvorum.raft.driver.log.LogReplay;
 import io.kvorum.raft.driver.log.LogWriter;
 import io.kvorum.raft.driver.mail.Mail;
 import io.kvorum.raft.driver.mail.Mailbox;
+import io.kvorum.raft.driver.mail.Requests;
 import io.kvorum.raft.driver.status.RaftMetrics;
 import io.kvorum.raft.driver.status.RaftStatus;
 import io.kvorum.spi.Bytes;
@@ -21,6 +22,7 @@ import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusException;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.LogProgress;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.MembershipChange;
@@ -62,7 +64,7 @@ public final class RaftConsensus implements Consensus {
     private final RaftStatus status = new RaftStatus();
     private final RaftMetrics metrics;
     private final Mailbox<Mail.Proposal> proposals = new Mailbox<>(PROPOSALS_MAX);
-    private final Mailbox<Mail> requests = new Mailbox<>(REQUESTS_MAX);
+    private final Requests requests;
     private volatile Parts parts;
     private volatile boolean closed;
 
@@ -77,6 +79,7 @@ public final class RaftConsensus implements Consensus {
 
     public RaftConsensus(RaftSettings settings, ConsensusContext context) {
         this.settings = settings;
+        this.requests = new Requests(REQUESTS_MAX, 2 * settings.pendingBytesMax());
         this.context = context;
         this.runtime = context.runtime();
         this.metrics = new RaftMetrics(runtime.metrics(), status);
@@ -90,7 +93,7 @@ public final class RaftConsensus implements Consensus {
             throw new IllegalStateException("consensus was already started");
         }
         AppliedState applied = machine.applied();
-        LogReplay replay = new LogReplay(applied);
+        LogReplay replay = new LogReplay(applied, settings.catchUpEntries());
         WriteAheadLog log = context.log().open(replay);
         try {
             RaftCore core = recover(replay, log);
@@ -174,8 +177,7 @@ public final class RaftConsensus implements Consensus {
                 raftSignal,
                 // On account of a log that forgets nothing is promised.
                 log.limits().durable() ? context::beforeFirstPromise : () -> {});
-        EntryDelivery delivery = new EntryDelivery(
-                runtime, machine, applied.index(), settings.snapshotCount(), raftSignal, writer::machineIsDurable);
+
         LogFetcher fetcher = new LogFetcher(
                 runtime,
                 walLane,
@@ -184,6 +186,14 @@ public final class RaftConsensus implements Consensus {
                 log,
                 (follower, entries) -> runtime.schedule(
                         raftLane, Duration.ZERO, () -> parts.loop().fetched(follower, entries)));
+        EntryDelivery delivery = new EntryDelivery(
+                runtime,
+                machine,
+                applied.index(),
+                replay.backlog(fetcher),
+                settings.snapshotCount(),
+                raftSignal,
+                writer::machineIsDurable);
         long commandBytesMax = log.limits().recordBytesMax() - LogRecords.ENTRY_HEADER_BYTES;
         Peers peers = new Peers(
                 context.memberId(),
@@ -334,6 +344,12 @@ public final class RaftConsensus implements Consensus {
     @Override
     public List<String> troubles() {
         return status.troubles().describe();
+    }
+
+    @Override
+    public LogProgress logProgress() {
+        Parts started = parts;
+        return started == null ? LogProgress.IDLE : started.writer().progress();
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.kvorum.raft.driver.log.LogWriter;
 import io.kvorum.raft.driver.log.StoreBatch;
 import io.kvorum.raft.driver.mail.Mail;
 import io.kvorum.raft.driver.mail.Mailbox;
+import io.kvorum.raft.driver.mail.Requests;
 import io.kvorum.raft.driver.status.RaftMetrics;
 import io.kvorum.raft.driver.status.RaftStatus;
 import io.kvorum.raft.driver.status.Troubles;
@@ -51,7 +52,7 @@ final class RaftLoop {
     private final RaftStatus status;
     private final RaftMetrics metrics;
     private final Mailbox<Mail.Proposal> proposals;
-    private final Mailbox<Mail> requests;
+    private final Requests requests;
     private final Signal signal;
 
     private final PendingProposals pendingProposals = new PendingProposals();
@@ -85,7 +86,7 @@ final class RaftLoop {
             RaftStatus status,
             RaftMetrics metrics,
             Mailbox<Mail.Proposal> proposals,
-            Mailbox<Mail> requests,
+            Requests requests,
             Signal signal,
             RaftSettings settings) {
         this.runtime = runtime;
@@ -108,8 +109,7 @@ final class RaftLoop {
         this.logWatch = new LogWatch(settings.electionTicks());
         this.followerWatch = new FollowerWatch(settings.electionTicks(), settings.catchUpEntries());
         this.pendingReads = new PendingReads(runtime.random("raft-reads").nextLong());
-        this.snapshots = new SnapshotExchange(
-                runtime, lane, core, machine, delivery, writer, peers, settings.catchUpEntries(), this::work);
+        this.snapshots = new SnapshotExchange(runtime, lane, core, machine, delivery, writer, peers, this::work);
     }
 
     /** First work of the lane. */
@@ -124,6 +124,9 @@ final class RaftLoop {
             work();
             watch.tick();
             snapshots.tick();
+            if (logLacksSpace) {
+                delivery.flushSoon();
+            }
             lookForTroubles();
         }
     }
@@ -169,6 +172,7 @@ final class RaftLoop {
     /** Any thread. */
     void setLogLacksSpace(boolean lacks) {
         logLacksSpace = lacks;
+        writer.setSpaceLow(lacks);
         signal.raise();
     }
 
@@ -227,9 +231,6 @@ final class RaftLoop {
             core.released(released);
         }
         core.logLacksSpace(logLacksSpace);
-        if (logLacksSpace) {
-            snapshots.yieldSpace();
-        }
     }
 
     private void takeRequests() {
@@ -332,9 +333,6 @@ final class RaftLoop {
                     view.term(),
                     view.leader().map(id -> "member " + id + " is the leader").orElse("no leader"),
                     view.role());
-            if (view.leader().isPresent()) {
-                metrics.leaderChanges.increment();
-            }
         }
         boolean ledBefore = before.role() == ConsensusStatus.Role.LEADER;
         if (ledBefore && (view.role() != ConsensusStatus.Role.LEADER || view.term() != before.term())) {

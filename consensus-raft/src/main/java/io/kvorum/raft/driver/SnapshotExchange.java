@@ -61,7 +61,6 @@ final class SnapshotExchange {
             EntryDelivery delivery,
             LogWriter writer,
             Peers peers,
-            long catchUpEntries,
             Runnable work) {
         this.runtime = runtime;
         this.raftLane = raftLane;
@@ -76,7 +75,7 @@ final class SnapshotExchange {
                 machine,
                 writer,
                 rate,
-                follower -> lag(follower) - catchUpEntries,
+                follower -> lag(follower) - writer.keptEntries(),
                 this::send,
                 this::sent);
     }
@@ -100,11 +99,6 @@ final class SnapshotExchange {
     void carryOut(Ready ready) {
         ready.snapshotsFor().forEach(sender::want);
         ready.install().ifPresent(this::install);
-    }
-
-    /** The log has no room for anything that waits for others. */
-    void yieldSpace() {
-        sender.yieldSpace();
     }
 
     void offered(Mail.Offer mail) {

@@ -113,11 +113,6 @@ final class SnapshotSender {
         return now;
     }
 
-    /** The log has no room for anything that waits for others. */
-    void yieldSpace() {
-        writer.holdFrom(Long.MAX_VALUE);
-    }
-
     /** Any thread: ends everything; what is being read is closed when its reader has noticed. */
     void stop() {
         stopped = true;
@@ -259,8 +254,9 @@ final class SnapshotSender {
     }
 
     private void watchUse() {
+        SnapshotSource watched = source;
         onRaftLane(UNUSED_MAX, () -> {
-            if (source == null) {
+            if (source != watched) {
                 return;
             }
             boolean unused = runtime.clock().nanoseconds() - usedAt >= UNUSED_MAX.toNanos();

@@ -4,6 +4,7 @@ import io.kvorum.api.answer.Header;
 import io.kvorum.api.etcdserverpb.LeaseCheckpointRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.v2pb.KeyExpiryRequest;
+import io.kvorum.engine.admission.HeapCheck;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.admission.SpaceCheck;
 import io.kvorum.engine.auth.Callers;
@@ -14,6 +15,8 @@ import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.lease.CheckpointProposer;
 import io.kvorum.engine.lease.LeaseClock;
 import io.kvorum.engine.lease.TimedLease;
+import io.kvorum.engine.progress.ProgressMonitor;
+import io.kvorum.engine.progress.StateMemory;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.engine.read.ReadLanes;
 import io.kvorum.spi.MemberId;
@@ -53,6 +56,8 @@ final class Core {
     final TimeoutReasons timeouts;
     final Proposals proposals;
     final SpaceCheck space;
+    final StateMemory memory;
+    final ProgressMonitor progress;
     final ReadLanes readLanes;
 
     /** Loads the state from the storage; blocks on disk I/O. */
@@ -91,6 +96,9 @@ final class Core {
         this.callers =
                 new Callers(config.authentication(), state.users(), tokens, state::publishedIndex, runtime.clock());
         this.timeouts = new TimeoutReasons(config, runtime.clock(), leader, state.cluster(), peers);
+        this.memory = new StateMemory(
+                state, new StateMemory.Limit(self, config.limits().stateMemoryBytes()), runtime.metrics());
+        this.progress = new ProgressMonitor(config, runtime, applyLane, state.cluster(), peers, memory);
         this.proposals = new Proposals(
                 config,
                 runtime,
@@ -98,7 +106,8 @@ final class Core {
                 leader::isKnown,
                 timeouts::of,
                 version -> state.cluster().view().agreesOn(version),
-                state.cluster()::isEnabled);
+                state.cluster()::isEnabled,
+                new HeapCheck(memory, state));
         this.space = new SpaceCheck(
                 config,
                 runtime,

@@ -25,6 +25,7 @@ import io.kvorum.engine.join.CorruptionRecovery;
 import io.kvorum.engine.join.JoinContext;
 import io.kvorum.engine.join.Joins;
 import io.kvorum.engine.maintenance.AutomaticCompaction;
+import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.engine.v2.ExpiryRounds;
@@ -156,6 +157,8 @@ public final class Engine {
                 core.leaseClock,
                 new ExpiryRounds(runtime, core.applyLane, state.keysV2(), core::proposeKeyExpiry),
                 core.timeouts,
+                core.memory,
+                core.progress,
                 core.proposals,
                 peerServices,
                 applier.snapshots(),
@@ -274,6 +277,7 @@ public final class Engine {
         ClusterMeters.registerLeadership(core.runtime.metrics(), consensus);
         new AutomaticCompaction(core.runtime, core.applyLane, core.leader, core.state.keys(), core.proposals)
                 .start(core.config.compaction().retention());
+        core.progress.start(new ProgressMonitor.Sources(consensus, applier.flushes(), core.space::lacksDiskSpace));
         corruption.start();
         joins.start();
         watches.watchLeader();

@@ -5,6 +5,7 @@ import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.state.cluster.ClusterState;
 import java.util.List;
@@ -18,10 +19,17 @@ final class NodeHealthService implements NodeHealth {
     private final KnownLeader leader;
     private final BooleanSupplier users;
     private final PeerTransport peers;
+    private final ProgressMonitor progress;
 
     /** @param users whether they are switched on */
     NodeHealthService(
-            EngineConfig config, ClusterState cluster, KnownLeader leader, BooleanSupplier users, PeerTransport peers) {
+            EngineConfig config,
+            ClusterState cluster,
+            KnownLeader leader,
+            BooleanSupplier users,
+            PeerTransport peers,
+            ProgressMonitor progress) {
+        this.progress = progress;
         this.config = config;
         this.cluster = cluster;
         this.leader = leader;
@@ -84,5 +92,10 @@ final class NodeHealthService implements NodeHealth {
                                 .map(member -> " at " + member.getPeerURLsList())
                                 .orElse("")
                         + "; members must be able to connect to each other in both directions");
+    }
+
+    @Override
+    public Optional<String> stall() {
+        return progress.stall();
     }
 }

@@ -15,6 +15,7 @@ import io.kvorum.engine.lease.LeaseCalls;
 import io.kvorum.engine.membership.LeaderChanges;
 import io.kvorum.engine.membership.MembershipChanges;
 import io.kvorum.engine.membership.QuorumRules;
+import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -94,9 +95,10 @@ final class PeerServices implements Component {
     }
 
     /** Makes this member answer for the cluster's health as a leader. Once, before the peers start. */
-    HealthReports health(Consensus consensus) {
+    HealthReports health(Consensus consensus, ProgressMonitor progress) {
         HealthReports reports = new HealthReports(
-                new HealthObserver(config, runtime.clock(), consensus, cluster, peers, new ConcurrentHashMap<>()),
+                new HealthObserver(
+                        config, runtime.clock(), consensus, cluster, peers, progress, new ConcurrentHashMap<>()),
                 peers.channel(HealthReports.CHANNEL));
         reports.channel().receive(new MembersOnly(reports, cluster));
         return reports;

@@ -93,7 +93,8 @@ record ServiceWiring(
                 .add(Maintenance.class, maintenance(adminCalls))
                 .add(
                         NodeHealth.class,
-                        new NodeHealthService(core.config, cluster(), core.leader, core.callers::areAsked, core.peers))
+                        new NodeHealthService(
+                                core.config, cluster(), core.leader, core.callers::areAsked, core.peers, core.progress))
                 .add(KeysV2.class, keysV2(calls, usersV2))
                 .add(AuthV2.class, new AuthV2Service(calls, core.proposals, passwords, usersV2))
                 .add(NodeStatistics.class, statistics)
@@ -103,7 +104,7 @@ record ServiceWiring(
     }
 
     private Monitoring monitoring(CallGate calls) {
-        HealthReports reports = peers.health(consensus);
+        HealthReports reports = peers.health(consensus, core.progress);
         snapshots.onProblem(reports::announceProblem);
         return (context, request, reply) ->
                 calls.admitAtLearner(context, request, reply, caller -> reports.report(reply));
@@ -180,7 +181,8 @@ record ServiceWiring(
                         cluster(),
                         core.leader,
                         core.state.storage(),
-                        core.state::publishedIndex),
+                        core.state::publishedIndex,
+                        core.progress),
                 new LeaderTransfer(core.config, core.runtime, core.applyLane, consensus, cluster(), core.leader),
                 new DowngradeCalls(cluster(), gate, core.proposals, core::publishedHeader),
                 core.state.keys(),

@@ -151,8 +151,13 @@ public final class ReplicatedState {
      * @throws NewerDataException if an entry holds a command of a later release; this state must then no longer be used
      */
     public Turn apply(List<CommittedEntry> entries, EntryObserver observer) {
+        return apply(entries, observer, Long.MAX_VALUE);
+    }
+
+    /** The same, but stops after the entry at which the key changes reach a size in memory; {@link #publishedIndex} tells where. */
+    public Turn apply(List<CommittedEntry> entries, EntryObserver observer, long bytesMax) {
         turn.clear();
-        for (int i = 0; i < entries.size(); i++) {
+        for (int i = 0; i < entries.size() && keys.pendingBytes() < bytesMax; i++) {
             apply(entries.get(i), observer);
         }
         WriteBatch batch = turn.batch();

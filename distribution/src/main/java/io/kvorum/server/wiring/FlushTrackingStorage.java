@@ -10,8 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Tracks the latest flush of a storage, so that the flush at shutdown does not overlap it. Shutdown cannot use the engine's
- * {@code makeDurable} for this: that also waits for the log to sync the entries that were applied ahead, and the log is closed by then.
+ * Tracks the latest flush of a storage, so that the flush at shutdown does not overlap it.
  */
 final class FlushTrackingStorage extends StorageDecorator {
     private volatile CompletionStage<Void> latestFlush = CompletableFuture.completedFuture(null);

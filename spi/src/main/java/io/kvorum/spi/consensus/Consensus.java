@@ -1,6 +1,7 @@
 package io.kvorum.spi.consensus;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,12 @@ public interface Consensus extends AutoCloseable {
     /** The snapshots that this member is preparing or sending, by receiver; cheap, never blocks. */
     default Map<MemberId, SnapshotProgress> snapshotTransfers() {
         return Map.of();
+    }
+
+    /** How far this member has synced its log; cheap, and never blocks, even if the disk hangs. */
+    @Experimental
+    default LogProgress logProgress() {
+        return LogProgress.IDLE;
     }
 
     /** Stops taking part. Waits for what is being written. May be repeated. */

@@ -39,7 +39,7 @@ public interface ReplicatedStateMachine {
 
     /**
      * Reports that this member's log is durable up to {@code index}. The machine keeps the effects of later entries in memory until a
-     * further call covers them, and {@link #makeDurable()} waits for that. Before the first call, every applied entry counts as durable.
+     * further call covers them, and {@link #makeDurable()} leaves them out. Before the first call, every applied entry counts as durable.
      * All applied entries must be covered before a snapshot is installed.
      */
     default void onLogDurable(long index) {}

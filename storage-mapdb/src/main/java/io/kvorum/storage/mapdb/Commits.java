@@ -28,8 +28,13 @@ final class Commits {
 
     /** Starts a commit if the uncommitted changes exceed their memory limit, or are too large for the free disk space. */
     void startIfDue(Generation generation) {
-        if (generation.uncommittedBytes() > uncommittedBytesMax || outgrowsDisk(generation)) {
+        long uncommitted = generation.uncommittedBytes();
+        if (uncommitted > uncommittedBytesMax || outgrowsDisk(generation)) {
             start(generation);
+        }
+        if (uncommitted > 2 * uncommittedBytesMax) {
+            // One large batch has taken the memory of two commits, and the next batch may be as large.
+            finish();
         }
     }
 

@@ -221,10 +221,13 @@ public final class RaftLog {
                         || leadBytes < leadBytesMax && window.get(index).kind() != LogEntry.Kind.MEMBERSHIP);
     }
 
-    /** Entries below a limit that may be applied and were not handed out yet. */
-    public List<LogEntry> takeCommitted(int entriesMax, long below) {
+    /** Entries below a limit that may be applied and were not handed out yet. Only the last one may exceed the size. */
+    public List<LogEntry> takeCommitted(int entriesMax, long bytesMax, long below) {
+        long pendingBefore = pendingBytes;
         List<LogEntry> entries = new ArrayList<>((int) Math.min(entriesMax, commit - handed));
-        while (entries.size() < entriesMax && isDeliverable(handed + 1, below)) {
+        while (entries.size() < entriesMax
+                && pendingBefore - pendingBytes < bytesMax
+                && isDeliverable(handed + 1, below)) {
             LogEntry entry = window.get(++handed);
             pendingBytes -= entry.bytes();
             leadBytes += handed > stored() ? entry.bytes() : 0;

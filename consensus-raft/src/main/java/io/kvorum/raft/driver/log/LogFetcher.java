@@ -9,6 +9,7 @@ import io.kvorum.spi.wal.WalFailedException;
 import io.kvorum.spi.wal.WriteAheadLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Reads entries for followers that are behind, on a lane of its own: neither deciding nor writing waits for that. The
@@ -48,12 +49,19 @@ public final class LogFetcher {
 
     /** Always answers, with no entries if there are none to be had; the core then tries again or sends a snapshot. */
     public void fetch(LogFetch fetch) {
+        fetch(fetch.from(), fetch.to(), fetch.bytesMax(), entries -> answer.fetched(fetch.follower(), entries));
+    }
+
+    private record Request(long from, long to, long bytesMax, Consumer<List<LogEntry>> reader) {}
+
+    void fetch(long from, long to, long bytesMax, Consumer<List<LogEntry>> reader) {
+        Request fetch = new Request(from, to, bytesMax, reader);
         if (!writerLane.offer(() -> locate(fetch))) {
             answer(fetch, List.of());
         }
     }
 
-    private void locate(LogFetch fetch) {
+    private void locate(Request fetch) {
         if (fetch.from() <= index.baseIndex() || fetch.from() > index.lastIndex()) {
             answer(fetch, List.of());
             return;
@@ -64,7 +72,7 @@ public final class LogFetcher {
         }
     }
 
-    private void read(LogFetch fetch, long lsn) {
+    private void read(Request fetch, long lsn) {
         List<LogEntry> entries = new ArrayList<>();
         if (lsn >= log.firstLsn()) {
             try {
@@ -86,7 +94,7 @@ public final class LogFetcher {
     }
 
     /** As replay does: a later record for an index overrules. */
-    private static void add(List<LogEntry> entries, LogEntry entry, LogFetch fetch) {
+    private static void add(List<LogEntry> entries, LogEntry entry, Request fetch) {
         while (!entries.isEmpty() && entries.get(entries.size() - 1).index() >= entry.index()) {
             entries.remove(entries.size() - 1);
         }
@@ -95,7 +103,7 @@ public final class LogFetcher {
         }
     }
 
-    private void answer(LogFetch fetch, List<LogEntry> entries) {
-        answer.fetched(fetch.follower(), entries);
+    private void answer(Request fetch, List<LogEntry> entries) {
+        fetch.reader().accept(entries);
     }
 }

@@ -6,6 +6,7 @@ import io.kvorum.raft.core.log.RecoveredState;
 import io.kvorum.raft.core.log.TermRuns;
 import io.kvorum.raft.core.message.MessageRules;
 import io.kvorum.raft.driver.codec.SnapshotMetaCodec;
+import io.kvorum.raft.membership.MembershipRecord;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.NewerDataException;
@@ -14,7 +15,8 @@ import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.WalCorruptionException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the log at start. A later record for an index overrules the earlier one and everything after it; the last hard
- * state counts. Entries that the machine has applied already are not kept in memory.
+ * state counts. Only the newest committed entries are kept in memory; earlier unapplied ones form the {@link LogBacklog}.
  */
 public final class LogReplay implements RecordVisitor {
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
@@ -30,9 +32,16 @@ public final class LogReplay implements RecordVisitor {
     /** More elections than can have failed after the last one of which the log tells. */
     private static final long ELECTIONS_SKIPPED = 1_000_000;
 
+    private static final long KEPT_BYTES_MAX = 4 << 20;
+
     private final AppliedState applied;
+    private final long keptEntriesMax;
     private final LogIndex index = new LogIndex();
-    private final List<LogEntry> entries = new ArrayList<>();
+    private final Deque<LogEntry> entries = new ArrayDeque<>();
+    private long keptBytes;
+    /** The state after the last entry of the backlog, which is where the core begins. */
+    private AppliedState backlogEnd;
+
     private HardState hardState = HardState.NONE;
     private long reachableTerm;
     private Optional<SnapshotMeta> announced = Optional.empty();
@@ -46,7 +55,14 @@ public final class LogReplay implements RecordVisitor {
     private long lowMarkTerm;
 
     public LogReplay(AppliedState applied) {
+        this(applied, Long.MAX_VALUE);
+    }
+
+    /** @param keptEntriesMax above this number of entries in memory, committed ones are left on disk */
+    public LogReplay(AppliedState applied, long keptEntriesMax) {
         this.applied = applied;
+        this.keptEntriesMax = keptEntriesMax;
+        this.backlogEnd = applied;
     }
 
     @Override
@@ -66,6 +82,25 @@ public final class LogReplay implements RecordVisitor {
         if (state.term() <= MessageRules.NUMBER_MAX) {
             reachableTerm = Math.max(reachableTerm, state.term());
         }
+        while ((keptBytes > KEPT_BYTES_MAX || entries.size() > keptEntriesMax)
+                && entries.getFirst().index() <= state.commit()) {
+            moveToBacklog(entries.removeFirst());
+        }
+    }
+
+    private void moveToBacklog(LogEntry entry) {
+        keptBytes -= entry.bytes();
+        backlogEnd = new AppliedState(
+                entry.index(),
+                entry.term(),
+                entry.kind() == LogEntry.Kind.MEMBERSHIP
+                        ? MembershipRecord.decode(entry.payload()).membership()
+                        : backlogEnd.membership());
+    }
+
+    /** The entries between the machine's state and the {@link #recovered} one. Call it after that method. */
+    public LogBacklog backlog(LogFetcher fetcher) {
+        return new LogBacklog(fetcher, copyOf(index.terms()), applied.index() + 1, backlogEnd.index());
     }
 
     private void entry(long lsn, ByteBuffer payload) {
@@ -90,11 +125,12 @@ public final class LogReplay implements RecordVisitor {
                     null);
         }
         index.put(entryIndex, term, lsn, payload.remaining() - LogRecords.ENTRY_HEADER_BYTES);
-        while (!entries.isEmpty() && entries.get(entries.size() - 1).index() >= entryIndex) {
-            entries.remove(entries.size() - 1);
+        while (!entries.isEmpty() && entries.getLast().index() >= entryIndex) {
+            keptBytes -= entries.removeLast().bytes();
         }
-        if (entryIndex > applied.index()) {
+        if (entryIndex > backlogEnd.index()) {
             entries.add(LogRecords.decodeEntry(payload));
+            keptBytes += entries.getLast().bytes();
         }
     }
 
@@ -119,6 +155,8 @@ public final class LogReplay implements RecordVisitor {
     private void overruleAll(long snapshotIndex, long snapshotTerm) {
         index.reset(snapshotIndex, snapshotTerm);
         entries.clear();
+        keptBytes = 0;
+        backlogEnd = applied;
         baseKnown = true;
     }
 
@@ -180,7 +218,13 @@ public final class LogReplay implements RecordVisitor {
         if (endsWithSnapshot()) {
             overruleAll(lowMark, lowMarkTerm);
         }
-        if (!baseKnown) {
+        if (!baseKnown
+                && hardState.term() > 0
+                && applied.index() > index.baseIndex()
+                && applied.index() <= index.lastIndex()) {
+            // A full log was truncated before its mark could be written. The storage has the missing entries.
+            index.releaseUpTo(applied.index());
+        } else if (!baseKnown) {
             throw new WalCorruptionException(
                     "the log starts at entry " + (index.baseIndex() + 1)
                             + ", but has no record of what happened to the earlier entries",
@@ -233,9 +277,9 @@ public final class LogReplay implements RecordVisitor {
                 new HardState(
                         Math.max(known.term(), applied.term()), heardOfState ? known.vote() : Optional.empty(), commit),
                 copyOf(index.terms()),
-                entries,
-                applied.index(),
-                applied.membership());
+                List.copyOf(entries),
+                backlogEnd.index(),
+                backlogEnd.membership());
     }
 
     /** The core has its own view of the terms: it changes at other times than the log's. */

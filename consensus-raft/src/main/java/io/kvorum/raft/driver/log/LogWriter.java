@@ -8,6 +8,7 @@ import io.kvorum.raft.driver.mail.Mailbox;
 import io.kvorum.raft.driver.status.RaftMetrics;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.consensus.LogProgress;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -48,11 +49,16 @@ public final class LogWriter {
     private int batchPosition;
     private long batchLsn;
     private long unsyncedSequence;
+    private long hardStateLsn;
+    private boolean markMissing;
     private boolean announced;
     private long overruledBefore;
     private boolean lacksSpace;
     private boolean retrying;
     private volatile boolean stopped;
+    private volatile boolean spaceLow;
+    private volatile long keptEntries;
+    private volatile long requestedSequence;
     private volatile long durableSequence;
     private volatile long machineDurable;
     private volatile long heldFrom = Long.MAX_VALUE;
@@ -102,7 +108,24 @@ public final class LogWriter {
         if (!queue.offer(next)) {
             throw new IllegalStateException("the log writer's queue is full");
         }
+        requestedSequence = next.sequence();
         signal.raise();
+    }
+
+    /** In batches. Any thread. */
+    public LogProgress progress() {
+        return new LogProgress(requestedSequence, durableSequence, spaceLow);
+    }
+
+    /** While space is low, no entries are kept for followers. Any thread. */
+    public void setSpaceLow(boolean low) {
+        spaceLow = low;
+        signal.raise();
+    }
+
+    /** How many of the newest entries are within both limits for slow followers. Updated only during {@link #holdFrom}. Any thread. */
+    public long keptEntries() {
+        return keptEntries;
     }
 
     /** Everything up to this sequence is durable. Any thread. */
@@ -240,6 +263,7 @@ public final class LogWriter {
                 new HardState(batch.hardState().term(), batch.hardState().vote(), commit);
         long lsn = append(LogRecords.HARD_STATE, LogRecords.encode(next), Bytes.EMPTY);
         hardState = next;
+        hardStateLsn = lsn;
         return lsn;
     }
 
@@ -295,17 +319,40 @@ public final class LogWriter {
             overruledBefore = 0;
             releasedIndex = index.baseIndex();
         }
-        long durable = machineDurable;
-        long unneeded = Math.max(durable - catchUpEntries, index.lowestWithin(durable, catchUpBytes));
-        long target = Math.min(Math.min(unneeded, heldFrom), index.lastIndex());
-        if (target <= index.baseIndex()) {
-            return;
+        if (heldFrom != Long.MAX_VALUE) {
+            keptEntries = index.lastIndex() - lastUnneeded(index.lastIndex());
         }
-        long term = index.terms().termAt(target);
-        long stateLsn = append(LogRecords.HARD_STATE, LogRecords.encode(hardState), Bytes.EMPTY);
-        append(LogRecords.MARK, LogRecords.encodeMark(target, term), Bytes.EMPTY);
+        long durable = machineDurable;
+        long target = Math.min(spaceLow ? durable : Math.min(lastUnneeded(durable), heldFrom), index.lastIndex());
+        if (target > index.baseIndex() || markMissing) {
+            releaseUpTo(Math.max(target, index.baseIndex()));
+        }
+    }
+
+    private long lastUnneeded(long last) {
+        return Math.max(last - catchUpEntries, index.lowestWithin(last, catchUpBytes));
+    }
+
+    private void releaseUpTo(long target) {
+        try {
+            hardStateLsn = append(LogRecords.HARD_STATE, LogRecords.encode(hardState), Bytes.EMPTY);
+            append(LogRecords.MARK, LogRecords.encodeMark(target, index.terms().termAt(target)), Bytes.EMPTY);
+        } catch (WalFullException full) {
+            // The mark needs the space that the truncation frees. Until it is written, the last entry stays to supply
+            // its term.
+            if (target > index.baseIndex() && hardStateLsn != 0) {
+                markMissing = true;
+                truncate(target, Math.min(hardStateLsn, index.lsnOf(target)));
+            }
+            throw full;
+        }
+        markMissing = false;
+        truncate(target, target == index.lastIndex() ? hardStateLsn : index.lsnOf(target + 1));
+    }
+
+    private void truncate(long target, long firstKeptLsn) {
         log.sync();
-        log.releaseBefore(target == index.lastIndex() ? stateLsn : index.lsnOf(target + 1));
+        log.releaseBefore(firstKeptLsn);
         index.releaseUpTo(target);
         releasedIndex = target;
         raft.raise();

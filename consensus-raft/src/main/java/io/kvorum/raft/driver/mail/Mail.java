@@ -24,8 +24,8 @@ public sealed interface Mail {
     /** See {@link io.kvorum.spi.consensus.Consensus#transferLeadership}. */
     record Transfer(MemberId to, CompletableFuture<Void> answer) implements Mail {}
 
-    /** A message of another member. */
-    record Incoming(MemberId from, Message message) implements Mail {}
+    /** A message of another member, with its encoded size. */
+    record Incoming(MemberId from, Message message, int bytes) implements Mail {}
 
     /** The leader offers a snapshot; the answer says where to put it, or fails if it is not wanted. */
     record Offer(MemberId from, Message.SnapshotOffer offer, CompletableFuture<SnapshotSink> answer) implements Mail {}

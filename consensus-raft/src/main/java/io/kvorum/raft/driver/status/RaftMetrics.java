@@ -6,7 +6,6 @@ import java.util.function.IntSupplier;
 
 /** What this algorithm measures, under etcd's names. */
 public final class RaftMetrics {
-    public final Metrics.Counter leaderChanges;
     public final Metrics.Counter droppedMessages;
     public final Metrics.Counter refusedMessages;
     public final Metrics.Counter droppedPromises;
@@ -19,8 +18,6 @@ public final class RaftMetrics {
 
     public RaftMetrics(Metrics metrics, RaftStatus status) {
         this.metrics = metrics;
-        leaderChanges = metrics.counter(
-                "etcd_server_leader_changes_seen_total", "Times that this member has learned of a new leader.");
         droppedMessages = metrics.counter(
                 "kvorum_raft_messages_dropped_total", "Number of peer messages dropped because the queue was full.");
         refusedMessages = metrics.counter(

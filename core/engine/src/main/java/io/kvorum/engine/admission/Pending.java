@@ -60,6 +60,10 @@ public final class Pending<Q extends MessageLite, A> {
         this.deadlineNanoseconds = deadlineNanoseconds;
     }
 
+    Bytes command() {
+        return command;
+    }
+
     long id() {
         return id;
     }

@@ -7,6 +7,8 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.ReadOnly;
@@ -23,6 +25,8 @@ import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
 import io.kvorum.state.command.Operations;
+import io.kvorum.state.txn.WriteCost;
+import io.kvorum.state.v2.KeysV2Part;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -59,9 +63,10 @@ public final class Proposals implements Component {
     private final Predicate<Feature> enabledFeature;
     private final Metrics.Counter failed;
     private final RequestTimes times;
+    private final HeapCheck heap;
 
     /** Commands that nobody has got yet, as nobody leads; each belongs to one in the table, which bounds them. */
-    private final ConcurrentLinkedQueue<Parked> parked = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Long> parked = new ConcurrentLinkedQueue<>();
 
     private volatile Consensus consensus;
     private volatile Optional<ReadOnly> readOnly = Optional.empty();
@@ -85,7 +90,9 @@ public final class Proposals implements Component {
             BooleanSupplier leaderKnown,
             LongFunction<ErrorCode> timeoutReason,
             Predicate<String> agreedRelease,
-            Predicate<Feature> enabledFeature) {
+            Predicate<Feature> enabledFeature,
+            HeapCheck heap) {
+        this.heap = heap;
         this.config = config;
         this.runtime = runtime;
         this.appliedIndex = appliedIndex;
@@ -142,6 +149,12 @@ public final class Proposals implements Component {
                     Retry.NEVER));
             return;
         }
+        try {
+            heap.check(context, caller, operation, request);
+        } catch (KvorumException refusal) {
+            reply.fail(refusal);
+            return;
+        }
         long id = table.nextId();
         if (isBacklogged(id)) {
             reply.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
@@ -185,7 +198,7 @@ public final class Proposals implements Component {
             pending.fail(new KvorumException(ErrorCode.STOPPED));
             return;
         }
-        hand(id, command, operation);
+        hand(pending);
     }
 
     private static KvorumException retryIdTooLong() {
@@ -200,15 +213,26 @@ public final class Proposals implements Component {
         return command.length() <= SMALL_COMMAND_BYTES || pending.hold(runtime.clientMemory(), command.length());
     }
 
-    /** Requests that free space, or report its lack, may use the rest of a nearly full log. */
-    private void hand(long id, Bytes command, Operation<?, ?> operation) {
-        boolean freesSpace = operation == Operations.COMPACT
-                || operation == Operations.DELETE_RANGE
-                || operation == Operations.ALARM;
+    private void hand(Pending<?, ?> pending) {
+        // Consensus may keep the callback long after the command was applied, so it must not refer to the command.
+        long id = pending.id();
         consensus.propose(
-                command,
-                freesSpace ? ProposalKind.INTERNAL : ProposalKind.CLIENT,
-                failure -> fail(id, command, failure));
+                pending.command(),
+                freesSpace(pending) ? ProposalKind.INTERNAL : ProposalKind.CLIENT,
+                failure -> fail(id, failure));
+    }
+
+    /** Requests that an operator needs in order to free space may use the rest of a nearly full log. */
+    private static boolean freesSpace(Pending<?, ?> pending) {
+        Operation<?, ?> operation = pending.operation();
+        return operation == Operations.COMPACT
+                || operation == Operations.DELETE_RANGE
+                || operation == Operations.ALARM
+                || operation == Operations.LOGIN
+                || operation == Operations.LEASE_REVOKE
+                || operation == Operations.LEASE_CHECKPOINT
+                || pending.request() instanceof TxnRequest txn && WriteCost.of(txn) == 0
+                || pending.request() instanceof KeyWriteRequest write && KeysV2Part.cost(write) == 0;
     }
 
     /** Once somebody leads, what waited for that is proposed. */
@@ -275,13 +299,13 @@ public final class Proposals implements Component {
         return backlogged;
     }
 
-    private void fail(long id, Bytes command, ProposalFailure failure) {
+    private void fail(long id, ProposalFailure failure) {
         if (failure instanceof ProposalFailure.Unknown) {
             // The command may still come: the sweep ends the waiting (R58).
             return;
         }
         if (failure instanceof ProposalFailure.NotLeader) {
-            park(id, command);
+            park(id);
             return;
         }
         Pending<?, ?> pending = table.take(id);
@@ -295,22 +319,22 @@ public final class Proposals implements Component {
     }
 
     /** Nobody has got the command, so it may be proposed again as soon as somebody leads (R58). */
-    private void park(long id, Bytes command) {
+    private void park(long id) {
         Pending<?, ?> pending = table.peek(id);
         if (pending != null) {
             pending.setParked(true);
-            parked.add(new Parked(id, command));
+            parked.add(id);
         }
     }
 
     private void proposeParked() {
         // Those that are parked again meanwhile wait for the next time.
         for (int left = parked.size(); left > 0; left--) {
-            Parked next = parked.poll();
-            Pending<?, ?> pending = next == null ? null : table.peek(next.id);
+            Long next = parked.poll();
+            Pending<?, ?> pending = next == null ? null : table.peek(next);
             if (pending != null) {
                 pending.setParked(false);
-                hand(next.id, next.command, pending.operation());
+                hand(pending);
             }
         }
     }
@@ -350,11 +374,8 @@ public final class Proposals implements Component {
             if (leaderKnown.getAsBoolean()) {
                 proposeParked();
             } else {
-                parked.removeIf(one -> table.peek(one.id) == null);
+                parked.removeIf(one -> table.peek(one) == null);
             }
         }
     }
-
-    /** A command that nobody has got. */
-    private record Parked(long id, Bytes command) {}
 }

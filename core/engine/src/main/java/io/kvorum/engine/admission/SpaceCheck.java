@@ -78,8 +78,13 @@ public final class SpaceCheck {
                 .gauge(
                         "kvorum_storage_lacks_space",
                         "1 while writes are rejected because the storage's disk is nearly full.",
-                        () -> usable < DISK_RESERVE_BYTES ? 1 : 0);
+                        () -> lacksDiskSpace() ? 1 : 0);
         this.sampled = backend.stats().inUse();
+    }
+
+    /** Whether the storage's disk is nearly full, as of the last measurement and the writes since. Any thread. */
+    public boolean lacksDiskSpace() {
+        return usable - writtenSince < DISK_RESERVE_BYTES;
     }
 
     /** Begins to look at the size on the apply lane, which is also the one that writes. */
@@ -119,7 +124,7 @@ public final class SpaceCheck {
             refuse(context, reply::fail);
             return false;
         }
-        return cost == 0 || usable - writtenSince >= DISK_RESERVE_BYTES || admitsOnFullDisk(context, reply);
+        return cost == 0 || !lacksDiskSpace() || admitsOnFullDisk(context, reply);
     }
 
     private boolean admitsOnFullDisk(RequestContext context, Reply<?> reply) {

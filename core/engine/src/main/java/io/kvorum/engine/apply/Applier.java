@@ -10,6 +10,7 @@ import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.SnapshotLoading;
+import io.kvorum.engine.progress.WorkCount;
 import io.kvorum.engine.read.BoundedReads;
 import io.kvorum.engine.read.ReadLanes;
 import io.kvorum.engine.snapshot.Snapshots;
@@ -48,6 +49,9 @@ import java.util.function.Supplier;
  * publishes it; then the callers get their answers, then the components of the member hear of it.
  */
 public final class Applier implements ReplicatedStateMachine {
+    /** A small entry can delete many keys, and several such entries together might not fit into the heap. */
+    private static final long BATCH_BYTES_MAX = 4 << 20;
+
     private final NodeRuntime runtime;
     private final Lane lane;
     private final Lane slowLane;
@@ -130,11 +134,17 @@ public final class Applier implements ReplicatedStateMachine {
     /** See {@link io.kvorum.engine.Engine#allowApplyingAhead}. */
     public void allowApplyingAhead(DeferringStorage storage) {
         deferred = storage;
+        durability.use(storage);
         runtime.metrics()
                 .gauge(
                         "kvorum_applied_ahead_bytes",
                         "Memory of the rows that are applied, but wait for a sync of this member's write-ahead log.",
                         storage::bytes);
+    }
+
+    /** The flushes of the storage. */
+    public WorkCount flushes() {
+        return durability.flushes();
     }
 
     /** What hashes the state after an entry. */
@@ -172,11 +182,10 @@ public final class Applier implements ReplicatedStateMachine {
     public void apply(List<CommittedEntry> entries) {
         lane.requireCurrent();
         List<CommittedEntry> left = entries;
-        for (int next = hashes.untilLook(left); next < left.size(); next = hashes.untilLook(left)) {
-            applyAtOnce(left.subList(0, next));
-            left = left.subList(next, left.size());
+        while (!left.isEmpty()) {
+            int next = Math.min(hashes.untilLook(left), left.size());
+            left = left.subList(applyAtOnce(left.subList(0, next)), left.size());
         }
-        applyAtOnce(left);
     }
 
     @Override
@@ -191,10 +200,9 @@ public final class Applier implements ReplicatedStateMachine {
         }
     }
 
-    private void applyAtOnce(List<CommittedEntry> entries) {
-        if (deferred != null) {
-            deferred.beginEntries(state.applied().index() + entries.size());
-        }
+    /** Applies one batch, and returns how many of the entries it covered. */
+    private int applyAtOnce(List<CommittedEntry> entries) {
+        long before = state.publishedIndex();
         long begun = meters.begin();
         Turn turn = execute(entries);
         space.noteWritten(turn.batch().bytes());
@@ -204,12 +212,14 @@ public final class Applier implements ReplicatedStateMachine {
         membershipContexts.forEach(components::onMembershipApplied);
         membershipContexts.clear();
         components.onApplied(turn.changes());
-        meters.end(begun, entries.size(), state.publishedIndex());
+        int count = (int) (state.publishedIndex() - before);
+        meters.end(begun, count, state.publishedIndex());
+        return count;
     }
 
     private Turn execute(List<CommittedEntry> entries) {
         try {
-            return state.apply(entries, callers);
+            return state.apply(entries, callers, BATCH_BYTES_MAX);
         } catch (NewerDataException newer) {
             runtime.halt(newer.getMessage() + ": run a release at least as new as the one that wrote it", newer);
             throw newer;
@@ -252,6 +262,9 @@ public final class Applier implements ReplicatedStateMachine {
 
         @Override
         public void applied(CommittedEntry entry, Turn turn) {
+            if (deferred != null) {
+                deferred.beginEntries(entry.index());
+            }
             entryListener.accept(entry, turn.changes());
         }
     }
@@ -278,7 +291,7 @@ public final class Applier implements ReplicatedStateMachine {
 
     @Override
     public CompletionStage<Long> makeDurable() {
-        return meters.saving(durability.request());
+        return meters.saving(durability.requestSynced());
     }
 
     @Override

@@ -22,12 +22,16 @@ public final class ClusterMeters implements Component {
     private final Metrics metrics;
     private final String self;
     private final Set<AlarmMember> knownAlarms = new HashSet<>();
+    private final Metrics.Counter leaderChanges;
+    private Optional<MemberId> leader = Optional.empty();
     private ClusterView seen;
     private Optional<String> shown = Optional.empty();
 
     public ClusterMeters(EngineConfig config, Metrics metrics, ClusterState cluster) {
         this.cluster = cluster;
         this.metrics = metrics;
+        this.leaderChanges = metrics.counter(
+                "etcd_server_leader_changes_seen_total", "Times that this member has learned of a new leader.");
         this.self = config.member().id().toString();
         metrics.gauge(
                 "etcd_server_id",
@@ -62,6 +66,14 @@ public final class ClusterMeters implements Component {
                 "etcd_server_is_leader",
                 "1 on the leader, 0 on the other members.",
                 () -> consensus.status().role() == ConsensusStatus.Role.LEADER ? 1 : 0);
+    }
+
+    @Override
+    public void onLeaderChanged(Optional<MemberId> next) {
+        if (next.isPresent() && !next.equals(leader)) {
+            leaderChanges.increment();
+        }
+        leader = next;
     }
 
     /** Members, alarms and versions that are new to us get their lines. */

@@ -7,8 +7,15 @@ package io.kvorum.engine.config;
  * @param operationsMax operations per list of a transaction (R78)
  * @param quotaBytes size of the backend above which writes are refused (R306); {@link #NO_QUOTA} for none
  * @param rowCacheBytes memory for rows that are read or were just written; 0 switches the cache off
+ * @param stateMemoryBytes heap for the key index, leases and users, above which writes that add to them are refused
  */
-public record Limits(int requestBytesMax, int operationsMax, long quotaBytes, long rowCacheBytes) {
+public record Limits(
+        int requestBytesMax, int operationsMax, long quotaBytes, long rowCacheBytes, long stateMemoryBytes) {
     /** No quota. */
     public static final long NO_QUOTA = Long.MAX_VALUE;
+
+    /** Without a limit on the heap. */
+    public Limits(int requestBytesMax, int operationsMax, long quotaBytes, long rowCacheBytes) {
+        this(requestBytesMax, operationsMax, quotaBytes, rowCacheBytes, Long.MAX_VALUE);
+    }
 }

@@ -10,6 +10,7 @@ import io.kvorum.api.kvorumpb.MemberHealth.Condition;
 import io.kvorum.api.kvorumpb.SnapshotTransfer;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.join.JoinIds;
+import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
@@ -22,6 +23,7 @@ import io.kvorum.state.cluster.ClusterView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Finds the condition of each member: on the leader from replication, on other members from their connections. Any thread.
@@ -34,6 +36,7 @@ public record HealthObserver(
         Consensus consensus,
         ClusterState cluster,
         PeerTransport peers,
+        ProgressMonitor progress,
         Map<MemberId, String> problems) {
     /** Followers of a busy leader are always somewhat behind. */
     private static final long LAG_MAX = 10_000;
@@ -53,14 +56,22 @@ public record HealthObserver(
         List<MemberHealth> members = view.members().stream()
                 .map(member -> healthOf(member, view, status, transfers, silentLeader))
                 .toList();
-        return new HealthRules(
+        Map<MemberId, String> reasons = new TreeMap<>(problems);
+        for (Member member : view.members()) {
+            MemberId id = new MemberId(member.getID());
+            progress.stallOf(id).ifPresent(stall -> reasons.put(id, stall));
+        }
+        ClusterHealthResponse health = new HealthRules(
                         members,
                         status.leader().isPresent() && !status.leader().equals(silentLeader),
                         consensus.needsQuorum(),
                         view.alarms().stream().map(AlarmMember::getAlarm).collect(toSet()),
                         consensus.troubles(),
-                        problems)
+                        reasons)
                 .assess();
+        return progress.memoryShortage()
+                .map(shortage -> HealthRules.withRejectedWrites(health, shortage))
+                .orElse(health);
     }
 
     void noteProblem(MemberId member, String problem) {
@@ -86,6 +97,8 @@ public record HealthObserver(
         MemberHealth.Builder health = MemberHealth.newBuilder().setMember(member);
         if (JoinIds.isSuperseded(member, view)) {
             health.setCondition(Condition.BEING_REPLACED);
+        } else if (progress.stallOf(id).isPresent()) {
+            health.setCondition(Condition.CATCHING_UP).setEntriesBehind(Math.max(0, behind));
         } else if (silentLeader.equals(Optional.of(id)) || !isReachable(id, replication)) {
             health.setCondition(member.getName().isEmpty() ? Condition.NOT_STARTED : Condition.UNREACHABLE);
         } else if (view.isCorrupt(id)) {

@@ -85,6 +85,15 @@ record HealthRules(
                 .build();
     }
 
+    /** Adds a reason for rejecting writes that only an operator can remove. */
+    static ClusterHealthResponse withRejectedWrites(ClusterHealthResponse health, String reason) {
+        boolean wasBetter = health.getState() == State.HEALTHY || health.getState() == State.HEALING;
+        return health.toBuilder()
+                .setState(wasBetter ? State.DEGRADED : health.getState())
+                .setSummary(health.getSummary() + " Writes are rejected: " + reason + ".")
+                .build();
+    }
+
     private State stateWithLeader(List<MemberHealth> impaired) {
         if (impaired.isEmpty()) {
             return alarms.isEmpty() && troubles.isEmpty() ? State.HEALTHY : State.DEGRADED;

@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
+import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
@@ -15,6 +16,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.ClusterView;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,7 +30,8 @@ public record MemberStatus(
         ClusterState cluster,
         KnownLeader leader,
         StorageBackend backend,
-        LongSupplier appliedIndex) {
+        LongSupplier appliedIndex,
+        ProgressMonitor progress) {
     /** Clients divide by the size: {@code etcdctl endpoint status} ends without an answer if it is 0. */
     private static final long DATABASE_BYTES_MIN = 1;
 
@@ -42,6 +45,8 @@ public record MemberStatus(
         ConsensusStatus status = consensus.status();
         StorageStats sizes = backend.stats();
         ClusterView view = cluster.view();
+        // A stalled apply lane does not learn of leader changes.
+        Optional<MemberId> knownLeader = progress.stall().isPresent() ? status.leader() : leader.leader();
         StatusResponse.Builder answer = StatusResponse.newBuilder()
                 .setHeader(header.toMessage())
                 .setVersion(config.member().serverVersion())
@@ -51,7 +56,7 @@ public record MemberStatus(
                         config.limits().quotaBytes() == Limits.NO_QUOTA
                                 ? QUOTA_OFF
                                 : config.limits().quotaBytes())
-                .setLeader(leader.leader().map(MemberId::value).orElse(0L))
+                .setLeader(knownLeader.map(MemberId::value).orElse(0L))
                 .setRaftIndex(status.commitIndex())
                 .setRaftTerm(status.term())
                 .setRaftAppliedIndex(applied)
@@ -63,6 +68,8 @@ public record MemberStatus(
         if (!leader.isKnown()) {
             answer.addErrors(ErrorCode.NO_LEADER.text());
         }
+        progress.stall().ifPresent(answer::addErrors);
+        progress.memoryShortage().ifPresent(answer::addErrors);
         consensus.troubles().forEach(answer::addErrors);
         for (AlarmMember alarm : view.alarms()) {
             answer.addErrors(

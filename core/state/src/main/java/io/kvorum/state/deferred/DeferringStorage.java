@@ -15,18 +15,17 @@ import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.schema.ImagesDecorator;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Withholds batches from a backend until the log has their entries. Delaying {@code flush} would not be enough, because
- * a backend may make a batch durable at any time (STO-2). Readers see the withheld rows at once. While nothing is
- * withheld, reads and flushes go straight to the backend.
+ * a backend may make a batch durable at any time (STO-2). Readers see the withheld rows at once. A flush does
+ * not cover them, and never waits for the log, which may need that flush to regain space.
  *
  * <p>The backend's threading rules apply. Only the writer may call {@link #beginEntries} and {@link #onLogDurable}.
  */
@@ -39,13 +38,14 @@ public final class DeferringStorage extends StorageDecorator {
     private volatile Overlay overlay = Overlay.EMPTY;
     private final AtomicLong bytes = new AtomicLong();
     private long appliedIndex;
+    private long passedIndex;
     private long durableIndex = Long.MAX_VALUE;
 
-    /** A batch that needs the log up to {@code index}, and the flush that was requested after it, if any. */
+    /** A batch that needs the log up to {@code index}, and the tasks that wait for it. */
     private static final class Deferred {
         private final long index;
         private final WriteBatch batch = new WriteBatch();
-        private @Nullable CompletableFuture<Void> flush;
+        private final List<Runnable> waiting = new ArrayList<>(0);
 
         Deferred(long index) {
             this.index = index;
@@ -76,16 +76,8 @@ public final class DeferringStorage extends StorageDecorator {
             // In this order, so that a reader finds each row in at least one of the two.
             backend.apply(due.batch);
             overlay = queue.isEmpty() ? Overlay.EMPTY : overlay.without(due.batch);
-            CompletableFuture<Void> flush = due.flush;
-            if (flush != null) {
-                backend.flush().whenComplete((nothing, failure) -> {
-                    if (failure == null) {
-                        flush.complete(null);
-                    } else {
-                        flush.completeExceptionally(failure);
-                    }
-                });
-            }
+            passedIndex = due.index;
+            due.waiting.forEach(Runnable::run);
         }
     }
 
@@ -103,6 +95,7 @@ public final class DeferringStorage extends StorageDecorator {
     public void apply(WriteBatch batch) {
         if (queue.isEmpty() && appliedIndex <= durableIndex) {
             backend.apply(batch);
+            passedIndex = appliedIndex;
             return;
         }
         Deferred deferred = new Deferred(appliedIndex);
@@ -118,14 +111,18 @@ public final class DeferringStorage extends StorageDecorator {
         overlay = overlay.with(deferred.batch);
     }
 
-    @Override
-    public CompletionStage<Void> flush() {
-        Deferred last = queue.peekLast();
-        if (last == null) {
-            return backend.flush();
+    /** An index up to which a flush would now cover the entries; {@link Long#MAX_VALUE} if nothing is withheld. Writer only. */
+    public long flushableIndex() {
+        return queue.isEmpty() ? Long.MAX_VALUE : passedIndex;
+    }
+
+    /** Runs a task on the writer's thread as soon as the backend has all batches so far. Writer only. */
+    public void afterWithheld(Runnable task) {
+        if (queue.isEmpty()) {
+            task.run();
+        } else {
+            queue.getLast().waiting.add(task);
         }
-        last.flush = new CompletableFuture<>();
-        return last.flush;
     }
 
     @Override

@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
  * <p>Rows are written by {@link #writeTo}, once per storage batch whatever happened to a lease within it. Attachments are
  * not stored: they follow from the pairs (R136).
  *
- * <p>Bound: none of its own, as in etcd; the table grows with the store that the quota bounds.
+ * <p>Bound: none of its own; the engine limits {@link #heapBytes} when it admits requests.
  *
  * @param <L> what its observer makes of a lease
  */
@@ -46,6 +46,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     /** The one lease of a key (R135). */
     private final Map<ClientKey, L> leaseOfKey = new ConcurrentHashMap<>();
 
+    private final LeaseMemory memory = new LeaseMemory();
     private final Detachments detachments = new Detachments();
     private LongSupplier currentRevision = () -> 0;
 
@@ -95,6 +96,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     private void replaceAll(List<L> stored) {
         for (L record : records.values()) {
             record.revoke();
+            memory.revoked(record);
         }
         observer.ended(records.size() + ended);
         records.clear();
@@ -140,6 +142,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
             if (before != null) {
                 detach(key);
                 before.removeKey(key);
+                memory.detached(before, key);
             }
         }
     }
@@ -165,8 +168,10 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
         if (before != record) {
             if (before != null) {
                 before.removeKey(key);
+                memory.detached(before, key);
             }
             record.addKey(key);
+            memory.attached(record, key);
         }
     }
 
@@ -203,6 +208,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
         List<ByteString> keys = record.keys();
         keys.forEach(this::detach);
         record.revoke();
+        memory.revoked(record);
         ended++;
         unwritten.add(id);
         revoked.increment();
@@ -246,6 +252,11 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
             ended = 0;
         }
         observer.published();
+    }
+
+    /** Estimated heap that the leases need, in bytes. Any thread. */
+    public long heapBytes() {
+        return memory.bytes(size());
     }
 
     /** Number of leases. Any thread. */

@@ -11,6 +11,7 @@ import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.mvcc.index.FoundRevision;
 import io.kvorum.state.mvcc.index.IndexLeaf;
+import io.kvorum.state.mvcc.index.IndexMemory;
 import io.kvorum.state.mvcc.index.KeyIndex;
 import io.kvorum.state.mvcc.index.PagedSelections;
 import io.kvorum.state.mvcc.index.Selection;
@@ -148,6 +149,16 @@ public final class MvccStore implements History {
     public void drainInto(WriteBatch batch) {
         pending.drainInto(batch);
         compaction.drainInto(batch);
+    }
+
+    /** Estimated heap of the changes since the last {@link #publish}. Apply lane. */
+    public long pendingBytes() {
+        return pending.bytes() + pending.size() * IndexMemory.CHANGE_BYTES;
+    }
+
+    /** Estimates the heap that the index needs. Any thread. */
+    public IndexMemory memory() {
+        return new IndexMemory(index);
     }
 
     /** Shows all that was drained to the readers; the batch has been applied. Apply lane. */

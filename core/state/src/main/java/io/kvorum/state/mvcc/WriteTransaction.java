@@ -120,7 +120,8 @@ public final class WriteTransaction implements ReadView {
         }
         byte[] row = Rows.encodeTombstone(key);
         store.noteRow(newRevision, sub, row, UnsafeByteOperations.unsafeWrap(row));
-        changes.add(new Change(key, null, false));
+        // The row ends with the key. Sharing it saves a copy of every key in a large deletion.
+        changes.add(new Change(UnsafeByteOperations.unsafeWrap(row, row.length - key.size(), key.size()), null, false));
         return true;
     }
 

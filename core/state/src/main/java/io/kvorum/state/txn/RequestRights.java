@@ -40,7 +40,7 @@ public final class RequestRights {
         }
     }
 
-    static void require(DeleteRangeRequest request, Rights rights) {
+    public static void require(DeleteRangeRequest request, Rights rights) {
         rights.requireWrite(request.getKey(), request.getRangeEnd());
         if (request.getPrevKv()) {
             rights.requireRead(request.getKey(), request.getRangeEnd());

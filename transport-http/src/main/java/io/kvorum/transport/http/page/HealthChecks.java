@@ -62,7 +62,10 @@ public final class HealthChecks {
                                 () -> read.ask(exchange, true, outcome));
             case "linearizable_read" ->
                 (exchange, outcome) -> {
-                    if (serves.getAsBoolean()) {
+                    Optional<String> stall = health.stall();
+                    if (stall.isPresent()) {
+                        outcome.accept("the member is stalled: " + stall.get());
+                    } else if (serves.getAsBoolean()) {
                         read.ask(
                                 exchange,
                                 false,

@@ -11,6 +11,7 @@ import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.json.MessageWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** {@code /health}: alarms, then the leader, then a read (H91-H94). */
 public final class HealthPage implements HttpHandler {
@@ -37,8 +38,11 @@ public final class HealthPage implements HttpHandler {
         boolean serializable =
                 query.getOrDefault("serializable", List.of("")).get(0).equals("true");
         String alarm = alarm(excluded);
+        Optional<String> stall = health.stall();
         if (alarm != null) {
             fail(exchange, alarm);
+        } else if (!serializable && stall.isPresent()) {
+            fail(exchange, "STALLED: " + stall.get());
         } else if (!serializable && !health.hasLeader()) {
             fail(exchange, "RAFT NO LEADER");
         } else {

@@ -39,6 +39,16 @@ public final class PartSettings {
     public static final ConfigKey<Long> ROW_CACHE_BYTES = ConfigKey.heapBytes(
             "row-cache-bytes", 32L << 20, 8, 0, 1L << 40, "Size of the cache for recently read or written values");
 
+    /** Another third of the heap is needed for a large deletion, or for the second index while a snapshot is installed. */
+    public static final ConfigKey<Long> STATE_MEMORY_BYTES = ConfigKey.heapBytes(
+            "state-memory-bytes",
+            1L << 40,
+            3,
+            1L << 20,
+            1L << 40,
+            "Memory limit for the key index, leases and users, above which writes that add to them are rejected; one deletion may"
+                    + " use the same amount in addition");
+
     public static final ConfigKey<Long> INDEX_CHECKPOINT_BYTES = ConfigKey.bytes(
             "index-checkpoint-bytes",
             64L << 20,
@@ -95,6 +105,7 @@ public final class PartSettings {
                 Setting.active(PARTS, EXPORT_HISTORY_BYTES),
                 Setting.active(PARTS, PLUGIN_DIR),
                 Setting.active(PARTS, ROW_CACHE_BYTES),
+                Setting.active(PARTS, STATE_MEMORY_BYTES),
                 Setting.active(PARTS, INDEX_CHECKPOINT_BYTES),
                 Setting.active(PARTS, CLIENT_MEMORY_BYTES),
                 Setting.active(PARTS, WARM_UP),

@@ -32,6 +32,9 @@ public final class IndexLeaf extends IndexNode {
     /** Room for keys that may never come. */
     private static final int SPARE_BYTES_MAX = 1024;
 
+    /** The fields of a leaf, and the headers of its arrays. */
+    private static final int OBJECTS_BYTES = 160;
+
     private static final int SPINS_MAX = 64;
 
     private static final VarHandle STAMP;
@@ -187,6 +190,21 @@ public final class IndexLeaf extends IndexNode {
                     someChains == null ? null : someChains.clone());
         } while (hasMoved(before));
         return content;
+    }
+
+    /** Estimated heap of the leaf and its older revisions. Any thread. */
+    long heapBytes() {
+        RevisionChain[] someChains = chains;
+        long bytes = OBJECTS_BYTES
+                + keys.length
+                + size()
+                + revisions.bytes()
+                + (ends == null ? 0 : (long) Integer.BYTES * ends.length);
+        for (int slot = 0; someChains != null && slot < someChains.length; slot++) {
+            RevisionChain chain = someChains[slot];
+            bytes += Integer.BYTES + (chain == null ? 0 : chain.heapBytes());
+        }
+        return bytes;
     }
 
     private int evenStamp() {

@@ -22,6 +22,7 @@ final class PackedBranch {
     private final List<byte[]> chunks;
     private final int live;
     private final boolean compactable;
+    private volatile long unpackedBytes;
 
     private PackedBranch(List<byte[]> chunks, int live, boolean compactable) {
         this.chunks = chunks;
@@ -54,6 +55,14 @@ final class PackedBranch {
             size += chunk.length;
         }
         return size;
+    }
+
+    /** The estimate of {@link IndexMemory} for the unpacked branch. */
+    long unpackedBytes() {
+        if (unpackedBytes == 0) {
+            unpackedBytes = IndexMemory.measure(unpack(), true);
+        }
+        return unpackedBytes;
     }
 
     IndexBranch unpack() {

@@ -39,6 +39,10 @@ final class PackedRevisions {
         this.words = new long[(position(capacity) + Long.SIZE - 1) / Long.SIZE];
     }
 
+    long bytes() {
+        return (long) Long.BYTES * words.length;
+    }
+
     int capacity() {
         return capacity;
     }

@@ -13,6 +13,7 @@ import java.util.Deque;
  */
 final class RevisionChain {
     private static final int BLOCK_ENTRIES_MAX = 256;
+    private static final int BLOCK_BYTES = 48;
     private static final int DELETED = Integer.MIN_VALUE;
 
     /** Two numbers per entry: main revision; sub-revision with the sign bit set for a deletion. */
@@ -87,6 +88,15 @@ final class RevisionChain {
     boolean isSeen(int index, long revision, int changesSeen) {
         long main = main(index);
         return main < revision || main == revision && sub(index) < changesSeen;
+    }
+
+    /** Estimated heap of all blocks. Any thread. */
+    long heapBytes() {
+        long bytes = 0;
+        for (RevisionChain block = this; block != null; block = block.older) {
+            bytes += BLOCK_BYTES + (long) Long.BYTES * block.entries.length;
+        }
+        return bytes;
     }
 
     /** All blocks, oldest first. As everything below: for the writer, and for others while nothing is dropped. */

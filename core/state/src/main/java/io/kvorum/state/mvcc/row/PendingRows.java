@@ -15,6 +15,7 @@ public final class PendingRows {
     private long[] mains = new long[64];
     private int[] subs = new int[64];
     private int drained;
+    private long bytes;
 
     public ByteString add(long main, int sub, byte[] row, ByteString view) {
         int size = rows.size();
@@ -25,6 +26,7 @@ public final class PendingRows {
         mains[size] = main;
         subs[size] = sub;
         rows.add(row);
+        bytes += row.length;
         shared.add(view);
         return view;
     }
@@ -62,5 +64,14 @@ public final class PendingRows {
         rows.clear();
         shared.clear();
         drained = 0;
+        bytes = 0;
+    }
+
+    public int size() {
+        return rows.size();
+    }
+
+    public long bytes() {
+        return bytes;
     }
 }

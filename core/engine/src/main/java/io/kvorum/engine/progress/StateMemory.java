@@ -1,0 +1,156 @@
+package io.kvorum.engine.progress;
+
+import com.google.protobuf.MessageLite;
+import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.engine.component.Component;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.state.access.AuthView;
+import io.kvorum.state.mvcc.index.IndexMemory;
+import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.RevisionChanges;
+import io.kvorum.state.v2.auth.AuthState;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Estimates the heap of the key index, leases and users. Every member must apply what any member admits, so the limit is the lowest among
+ * the running voters. The index is measured occasionally, and its growth is estimated in between. Any thread may read.
+ */
+public final class StateMemory implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(StateMemory.class);
+
+    /** The index is measured again when it may have grown by the limit divided by this. */
+    private static final int MEASUREMENTS = 32;
+
+    private static final long MESSAGE_BYTES = 200;
+    /** A parsed user or role is about this many times as large as its encoding. */
+    private static final long PARSING_FACTOR = 4;
+
+    /** A member's {@code --state-memory-bytes}. */
+    public record Limit(MemberId member, long bytes) {}
+
+    private final ReplicatedState state;
+    private final Limit own;
+    private final AtomicLong growth = new AtomicLong();
+    private final AtomicBoolean outdated = new AtomicBoolean(true);
+    private volatile Limit limit;
+    private volatile long indexBytes;
+    private volatile long userBytes;
+    private @Nullable AuthView users;
+    private @Nullable AuthState usersV2;
+    private boolean warned;
+
+    public StateMemory(ReplicatedState state, Limit own, Metrics metrics) {
+        this.state = state;
+        this.own = own;
+        this.limit = own;
+        metrics.gauge(
+                "kvorum_state_memory_bytes", "Estimated heap that the key index, leases and users need.", this::bytes);
+        metrics.gauge(
+                "kvorum_state_memory_limit_bytes",
+                "Size of that state at which writes are rejected: the lowest limit among this member and the voters.",
+                () -> limit.bytes());
+    }
+
+    public long bytes() {
+        return indexBytes + growth.get() + userBytes + state.leases().heapBytes();
+    }
+
+    public Limit limit() {
+        return limit;
+    }
+
+    public boolean isFull() {
+        return bytes() >= limit.bytes();
+    }
+
+    /** The problem and its remedies, for when the state {@link #isFull}. */
+    public String describeFull() {
+        return "keys, leases and users have reached the memory limit of member " + limit.member()
+                + " (--state-memory-bytes, " + limit.bytes()
+                + " bytes); compact the history, delete keys and compact again, or restart that member with a larger heap";
+    }
+
+    long ownLimit() {
+        return own.bytes();
+    }
+
+    @Override
+    public void onApplied(List<RevisionChanges> changes) {
+        long bytes = 0;
+        for (RevisionChanges revision : changes) {
+            for (Change change : revision.changes()) {
+                bytes += IndexMemory.growth(change.key().size(), change.created());
+            }
+        }
+        growth.addAndGet(bytes);
+    }
+
+    @Override
+    public void onCompacted() {
+        outdated.set(true);
+    }
+
+    @Override
+    public void onReset() {
+        outdated.set(true);
+    }
+
+    /** Called periodically on the monitor's lane. */
+    void update(PeerReports peers) {
+        Limit lowest = own;
+        for (Member member : state.cluster().view().voters()) {
+            MemberId voter = new MemberId(member.getID());
+            long bytes = voter.equals(own.member()) ? 0 : peers.of(voter).getStateMemoryBytes();
+            if (bytes > 0 && bytes < lowest.bytes()) {
+                lowest = new Limit(voter, bytes);
+            }
+        }
+        limit = lowest;
+        long grown = growth.get();
+        if (outdated.getAndSet(false) || grown > lowest.bytes() / MEASUREMENTS || (grown > 0 && isFull())) {
+            long measured = state.keys().memory().measure(lowest.bytes());
+            growth.addAndGet(-grown);
+            indexBytes = measured;
+        }
+        measureUsers();
+        boolean full = isFull();
+        if (full && !warned) {
+            LOG.warn("writes are rejected: {}", describeFull());
+        } else if (!full && warned) {
+            LOG.info("keys, leases and users are below their memory limit again");
+        }
+        warned = full;
+    }
+
+    @SuppressWarnings(
+            "ReferenceEquality") // both are immutable, and comparing their contents would cost as much as measuring
+    // them
+    private void measureUsers() {
+        AuthView now = state.users().published();
+        AuthState nowV2 = state.usersV2().published();
+        if (now != users || nowV2 != usersV2) {
+            users = now;
+            usersV2 = nowV2;
+            userBytes = bytesOf(now.users().values())
+                    + bytesOf(now.roles().values())
+                    + bytesOf(nowV2.users().values())
+                    + bytesOf(nowV2.roles().values());
+        }
+    }
+
+    private static long bytesOf(Collection<? extends MessageLite> messages) {
+        long bytes = 0;
+        for (MessageLite message : messages) {
+            bytes += MESSAGE_BYTES + PARSING_FACTOR * message.getSerializedSize();
+        }
+        return bytes;
+    }
+}

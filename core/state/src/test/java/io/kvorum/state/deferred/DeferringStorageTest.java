@@ -85,18 +85,21 @@ final class DeferringStorageTest {
     }
 
     @Test
-    void aFlushWaitsForTheEntriesBeforeItOnly() {
+    void aFlushCoversTheSyncedEntriesWithoutWaitingForMore() {
         storage.onLogDurable(0);
         put(1);
         put(2);
-        CompletableFuture<Void> flush = storage.flush().toCompletableFuture();
+        CompletableFuture<Boolean> passedOn = new CompletableFuture<>();
+        storage.afterWithheld(() -> passedOn.complete(true));
         put(3);
         assertThat(storage.isFull()).isTrue();
 
         storage.onLogDurable(1);
-        assertThat(flush).isNotDone();
+        assertThat(storage.flush().toCompletableFuture()).isCompleted();
+        assertThat(storage.flushableIndex()).isOne();
+        assertThat(passedOn).isNotDone();
         storage.onLogDurable(2);
-        assertThat(flush).isCompleted();
+        assertThat(passedOn).isCompleted();
         assertThat(storage.isFull()).isFalse();
         storage.onLogDurable(3);
         assertThat(storage.bytes()).isZero();

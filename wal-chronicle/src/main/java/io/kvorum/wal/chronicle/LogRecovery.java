@@ -41,6 +41,9 @@ final class LogRecovery {
     private final ByteBuffer buffer = FileWindow.newBuffer();
     private final List<FoundSegment> found = new ArrayList<>();
     private final List<Segment> kept = new ArrayList<>();
+    /** Where the records of each kept segment end. */
+    private final List<Long> ends = new ArrayList<>();
+
     private final List<FoundSegment> dropped = new ArrayList<>();
     private long lastLsn;
     private FoundSegment stopSegment;
@@ -73,6 +76,7 @@ final class LogRecovery {
             requireCheckpointedSegment();
             makeDurable();
             deleteDropped();
+            trimKept();
             return kept;
         } catch (Throwable failure) {
             for (FoundSegment segment : found) {
@@ -128,6 +132,7 @@ final class LogRecovery {
                 replay.record(lastLsn, cursor.type(), cursor.payload());
             }
         }
+        ends.add(stopPosition);
         stopSegment = source;
         stopReason = reason;
     }
@@ -196,6 +201,13 @@ final class LogRecovery {
         Optional<Segment> newest = newestWithRecords();
         if (newest.isPresent()) {
             checkpoint.advance(newest.get().number(), newest.get().lastLsn());
+        }
+    }
+
+    /** Each start appends to a new segment, so the preallocated rest of the old ones will never be used. */
+    private void trimKept() throws IOException {
+        for (int i = 0; i < kept.size(); i++) {
+            kept.get(i).file().trim(ends.get(i) + DocumentFrame.LENGTH_BYTES);
         }
     }
 

@@ -6,8 +6,11 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
 import io.kvorum.wal.chronicle.file.Writing;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +55,21 @@ final class PreallocationTest {
         }
         try (TestLog log = TestLog.open(directory.resolve("wal"))) {
             assertThat(log.replayed()).hasSize(records);
+        }
+    }
+
+    @Test
+    void restartsDoNotAccumulatePreallocatedSpace() throws IOException {
+        int starts = 12;
+        for (int start = 0; start < starts; start++) {
+            try (TestLog log = TestLog.open(directory.resolve("wal"))) {
+                assertThat(log.replayed()).hasSize(start);
+                log.append("record").sync();
+            }
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            assertThat(files.mapToLong(file -> file.toFile().length()).sum())
+                    .isLessThan(starts * TestLog.SEGMENT_BYTES / 2);
         }
     }
 }

@@ -230,6 +230,11 @@ public final class OperatingSystemFiles implements SegmentFiles {
     /** A file by its channel. */
     private record ChannelFile(FileChannel channel, OperatingSystemFiles files) implements SegmentFile {
         @Override
+        public void trim(long bytes) throws IOException {
+            channel.truncate(bytes);
+        }
+
+        @Override
         public int read(ByteBuffer target, long position) throws IOException {
             return channel.read(target, position);
         }

@@ -22,6 +22,9 @@ public interface SegmentFile extends Closeable {
     /** Makes durable what was written to the file by whatever way, mapped memory included. */
     void force(boolean withMetadata) throws IOException;
 
+    /** Frees the space after a length, if the file is longer and may be changed. Need not be durable. */
+    default void trim(long bytes) throws IOException {}
+
     /** Present length in bytes. */
     long size() throws IOException;
 }

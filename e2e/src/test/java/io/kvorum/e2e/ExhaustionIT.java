@@ -152,12 +152,14 @@ final class ExhaustionIT {
             disk.fill();
 
             // Puts are rejected now, but the tombstones of these long keys fill the write buffer several times.
-            Future<?> deletions = CompletableFuture.runAsync(() -> {
-                for (int i = 0; i < 10; i++) {
-                    String key = key(i) + padding;
-                    Await.until(server::log, () -> deletes(client, key));
-                }
-            });
+            Future<?> deletions = CompletableFuture.runAsync(
+                    () -> {
+                        for (int i = 0; i < 10; i++) {
+                            String key = key(i) + padding;
+                            Await.until(server::log, () -> deletes(client, key));
+                        }
+                    },
+                    task -> new Thread(task).start());
             Await.until(server::log, () -> server.log().contains("the storage's disk is full") || !server.isAlive());
             assertThat(server.isAlive()).as(server.log()).isTrue();
             assertThat(deletions).isNotDone();

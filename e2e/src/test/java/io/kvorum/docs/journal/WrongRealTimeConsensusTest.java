@@ -125,7 +125,8 @@ class WrongRealTimeConsensusTest {
             return new MachineDecorator(machine) {
                 @Override
                 public void apply(List<CommittedEntry> entries) {
-                    CompletableFuture.runAsync(() -> super.apply(entries)).join();
+                    CompletableFuture.runAsync(() -> super.apply(entries), task -> new Thread(task).start())
+                            .join();
                 }
             };
         }

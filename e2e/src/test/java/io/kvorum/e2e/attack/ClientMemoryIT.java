@@ -95,7 +95,8 @@ public class ClientMemoryIT {
     void largeReadsTakeTurns() {
         List<CompletableFuture<Integer>> readers = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            readers.add(CompletableFuture.supplyAsync(ClientMemoryIT::readUntilItIsOurTurn));
+            readers.add(CompletableFuture.supplyAsync(
+                    ClientMemoryIT::readUntilItIsOurTurn, task -> new Thread(task).start()));
         }
         assertThat(readers).allSatisfy(reader -> assertThat(reader.join()).isEqualTo(LARGE_VALUES));
     }

@@ -51,7 +51,7 @@ public class Http2FloodsIT {
         try (OrdinaryClient beside = new OrdinaryClient(server.endpoint())) {
             List<CompletableFuture<Void>> attackers = new ArrayList<>();
             for (int i = 0; i < CONNECTIONS; i++) {
-                attackers.add(CompletableFuture.runAsync(() -> attack(flood)));
+                attackers.add(CompletableFuture.runAsync(() -> attack(flood), task -> new Thread(task).start()));
             }
             for (CompletableFuture<Void> attacker : attackers) {
                 attacker.join();

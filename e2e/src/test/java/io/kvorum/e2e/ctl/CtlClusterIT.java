@@ -58,7 +58,8 @@ final class CtlClusterIT {
         List<CompletableFuture<Void>> starts = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
             int number = i;
-            starts.add(CompletableFuture.runAsync(() -> start(number, "new", founders(3))));
+            starts.add(CompletableFuture.runAsync(
+                    () -> start(number, "new", founders(3)), task -> new Thread(task).start()));
         }
         CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new)).join();
         runner = InProcessLauncher.runner(

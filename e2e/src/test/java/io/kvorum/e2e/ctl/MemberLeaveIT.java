@@ -76,7 +76,8 @@ final class MemberLeaveIT {
         String founders = "a=" + a + ",b=" + b;
         Path first = Files.createDirectory(directory.resolve("a"));
         Path second = Files.createDirectory(directory.resolve("b"));
-        var starting = CompletableFuture.supplyAsync(() -> etcd(program, first, "a", a, founders));
+        var starting = CompletableFuture.supplyAsync(
+                () -> etcd(program, first, "a", a, founders), task -> new Thread(task).start());
         try (RealEtcd other = etcd(program, second, "b", b, founders);
                 RealEtcd one = starting.join()) {
             boolean leads = run(one.endpoint(), "endpoint", "status").out().contains("true");

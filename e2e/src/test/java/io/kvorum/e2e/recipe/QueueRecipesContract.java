@@ -118,10 +118,12 @@ abstract class QueueRecipesContract extends EverydayCallsContract {
             awaitQueue(client, name, 1);
 
             Thread waiter = Thread.currentThread();
-            CompletableFuture<Void> interrupter = CompletableFuture.runAsync(() -> {
-                awaitQueue(client, name, 2);
-                waiter.interrupt();
-            });
+            CompletableFuture<Void> interrupter = CompletableFuture.runAsync(
+                    () -> {
+                        awaitQueue(client, name, 2);
+                        waiter.interrupt();
+                    },
+                    task -> new Thread(task).start());
             assertThatThrownBy(() -> lock().tryLock(Duration.ofSeconds(Long.MAX_VALUE)))
                     .isInstanceOf(InterruptedException.class);
             result(interrupter);

@@ -125,7 +125,8 @@ final class UseCasesIT {
         long start = KeysClient.index(keys.put("/services/silent", "value=10.0.0.2&ttl=6"));
         CompletableFuture<String> news = CompletableFuture.supplyAsync(
                 () -> keys.get("/services?recursive=true&wait=true&waitIndex=" + (start + 1))
-                        .body());
+                        .body(),
+                task -> new Thread(task).start());
         Await.until(() -> "the end of the silent one", () -> {
             assertThat(keys.put("/services/alive", "ttl=5&refresh=true&prevExist=true")
                             .statusCode())

@@ -45,7 +45,7 @@ final class BytecodeCounter implements AutoCloseable {
 
     /** The count until the work is done and the threads are quiet. */
     long during(Runnable work) throws InterruptedException {
-        CompletableFuture<Void> done = CompletableFuture.runAsync(work);
+        CompletableFuture<Void> done = CompletableFuture.runAsync(work, task -> new Thread(task).start());
         long count = 0;
         while (true) {
             EventSet steps = machine.eventQueue().remove(QUIET_MILLISECONDS);

@@ -65,8 +65,8 @@ final class DiscoveryByDnsTest {
         try (DnsServer dns = DnsServer.start()
                 .service(service, 0, 1, onePort, "localhost")
                 .service(service, 0, 1, otherPort, "localhost")) {
-            CompletableFuture<Node> first =
-                    CompletableFuture.supplyAsync(() -> start(dns, parent.resolve("a"), "a", onePort));
+            CompletableFuture<Node> first = CompletableFuture.supplyAsync(
+                    () -> start(dns, parent.resolve("a"), "a", onePort), task -> new Thread(task).start());
             try (Node other = start(dns, parent.resolve("b"), "b", otherPort);
                     Node one = first.get(START_SECONDS, TimeUnit.SECONDS);
                     GrpcClient toOne = client(one);

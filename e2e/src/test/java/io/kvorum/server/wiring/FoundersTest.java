@@ -50,7 +50,8 @@ final class FoundersTest {
 
     @Test
     void c63_foundersAreReadyWithAQuorumInWhateverOrderTheyStart() throws Exception {
-        CompletableFuture<Kvorum> last = CompletableFuture.supplyAsync(() -> start(2));
+        CompletableFuture<Kvorum> last =
+                CompletableFuture.supplyAsync(() -> start(2), task -> new Thread(task).start());
         Await.until(LIMIT, () -> "the last founder listens for the others", () -> listens(2));
         assertThat(last).as("one of three is no quorum").isNotDone();
         try (Kvorum first = start(0);

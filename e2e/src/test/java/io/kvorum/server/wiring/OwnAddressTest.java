@@ -67,7 +67,8 @@ final class OwnAddressTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has more than one loopback address from the beginning")
     void c25_connectionsToMembersComeFromTheAddressInTheCertificate() throws Exception {
-        CompletableFuture<Node> first = CompletableFuture.supplyAsync(() -> start("a", "127.0.0.2"));
+        CompletableFuture<Node> first =
+                CompletableFuture.supplyAsync(() -> start("a", "127.0.0.2"), task -> new Thread(task).start());
         try (Node other = start("b", "127.0.0.3");
                 Node one = first.get(START_SECONDS, TimeUnit.SECONDS);
                 GrpcClient toOne = new GrpcClient(one.clientUrls().get(0));

@@ -39,7 +39,8 @@ final class OwnConnectionsTest {
 
     @Test
     void whatOnlyTheLeaderKnowsIsAnsweredByEveryMember() throws Exception {
-        CompletableFuture<Kvorum> other = CompletableFuture.supplyAsync(() -> start(1));
+        CompletableFuture<Kvorum> other =
+                CompletableFuture.supplyAsync(() -> start(1), task -> new Thread(task).start());
         try (Kvorum one = start(0);
                 Kvorum two = other.get(LIMIT_SECONDS, TimeUnit.SECONDS)) {
             for (Kvorum asked : List.of(one, two)) {

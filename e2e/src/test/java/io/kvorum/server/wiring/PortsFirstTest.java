@@ -91,7 +91,7 @@ final class PortsFirstTest {
         int peerPort = ServerProcess.freePort();
         other.setSoTimeout(LIMIT_MILLISECONDS);
         CompletableFuture<Throwable> outcome = CompletableFuture.runAsync(
-                        () -> joining(clientPort, peerPort).start())
+                        () -> joining(clientPort, peerPort).start(), task -> new Thread(task).start())
                 .handle((nothing, failure) -> failure);
         try (Socket question = other.accept()) {
             assertThat(question.isConnected()).isTrue();

@@ -38,11 +38,13 @@ final class BackwardScanTest {
             }
             storage.apply(stay);
             AtomicInteger place = new AtomicInteger();
-            CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> {
-                for (int from = 0; from < ROWS - SCANNED; from = place.get()) {
-                    scan(storage, from);
-                }
-            });
+            CompletableFuture<Void> reader = CompletableFuture.runAsync(
+                    () -> {
+                        for (int from = 0; from < ROWS - SCANNED; from = place.get()) {
+                            scan(storage, from);
+                        }
+                    },
+                    task -> new Thread(task).start());
             while (place.get() < ROWS - SCANNED && !reader.isDone()) {
                 crowd(storage, place.get());
                 place.incrementAndGet();

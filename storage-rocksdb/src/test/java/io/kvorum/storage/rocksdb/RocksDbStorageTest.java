@@ -59,13 +59,16 @@ final class RocksDbStorageTest {
                 StorageSnapshot snapshot = storage.snapshot();
                 SampleStorage.name(storage, "after");
                 CompletableFuture<Void> reading = new CompletableFuture<>();
-                CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> assertThatThrownBy(() -> {
-                            reading.complete(null);
-                            while (Bytes.utf8("before").equals(snapshot.get(SampleStorage.FACTS, SampleStorage.NAME))) {
-                                Thread.onSpinWait();
-                            }
-                        })
-                        .hasMessage("the snapshot is closed"));
+                CompletableFuture<Void> reader = CompletableFuture.runAsync(
+                        () -> assertThatThrownBy(() -> {
+                                    reading.complete(null);
+                                    while (Bytes.utf8("before")
+                                            .equals(snapshot.get(SampleStorage.FACTS, SampleStorage.NAME))) {
+                                        Thread.onSpinWait();
+                                    }
+                                })
+                                .hasMessage("the snapshot is closed"),
+                        task -> new Thread(task).start());
                 Await.result(reading);
                 snapshot.close();
                 Await.result(reader);

@@ -22,7 +22,8 @@ final class DirectoryCopyTest {
         Path live = Files.createDirectory(root.resolve("live"));
         Files.writeString(live.resolve("content"), "there");
         AtomicBoolean stop = new AtomicBoolean();
-        CompletableFuture<Void> part = CompletableFuture.runAsync(() -> replaceFiles(live, stop));
+        CompletableFuture<Void> part =
+                CompletableFuture.runAsync(() -> replaceFiles(live, stop), task -> new Thread(task).start());
         try {
             for (int i = 0; i < 200; i++) {
                 assertThat(DirectoryCopy.of(live).resolve("content")).hasContent("there");

@@ -317,8 +317,8 @@ class PagesTest {
                     .write("POST /v3/kv/put HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"
                             .getBytes(StandardCharsets.US_ASCII));
             Reply<PutAnswer> reply = asked.get(30, TimeUnit.SECONDS);
-            CompletableFuture<Void> drained =
-                    CompletableFuture.runAsync(() -> node.transports.get(0).drain(Duration.ofSeconds(5)));
+            CompletableFuture<Void> drained = CompletableFuture.runAsync(
+                    () -> node.transports.get(0).drain(Duration.ofSeconds(5)), task -> new Thread(task).start());
             text(idle.getInputStream());
             assertThat(drained.isDone()).isFalse();
             reply.complete(new PutAnswer(ScriptedServices.HEADER, null));

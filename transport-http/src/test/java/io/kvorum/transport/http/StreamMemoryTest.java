@@ -89,7 +89,8 @@ class StreamMemoryTest {
 
         node.memory.give(node.memory.bytesMax());
         watch.send(change);
-        CompletableFuture<Void> reading = CompletableFuture.runAsync(this::readEverything);
+        CompletableFuture<Void> reading =
+                CompletableFuture.runAsync(this::readEverything, task -> new Thread(task).start());
         Await.until(() -> node.memory.taken() == 0, SECONDS, "the release of the memory");
         client.close();
         reading.get();

@@ -101,7 +101,8 @@ class ClientListenerTest {
                 Socket gone = socket(listener)) {
             send(gone, "alpha ");
             gone.close();
-            CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> send(waiting, text));
+            CompletableFuture<Void> sent =
+                    CompletableFuture.runAsync(() -> send(waiting, text), task -> new Thread(task).start());
             gate.open();
             assertThat(receive(waiting, text.length())).isEqualTo(text);
             sent.get(60, TimeUnit.SECONDS);

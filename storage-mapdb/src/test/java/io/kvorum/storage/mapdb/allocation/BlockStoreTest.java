@@ -89,12 +89,14 @@ final class BlockStoreTest {
         long[] recids = LongStream.range(0, 11)
                 .map(i -> store.put(value(i, 100), BYTE_ARRAY_NOSIZE))
                 .toArray();
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
-            for (int n = 0; n < 20_000; n++) {
-                int i = random.nextInt(recids.length);
-                store.update(recids[i], value(i, random.nextInt(500)), BYTE_ARRAY_NOSIZE);
-            }
-        });
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                () -> {
+                    for (int n = 0; n < 20_000; n++) {
+                        int i = random.nextInt(recids.length);
+                        store.update(recids[i], value(i, random.nextInt(500)), BYTE_ARRAY_NOSIZE);
+                    }
+                },
+                task -> new Thread(task).start());
         for (int i = 0; !writer.isDone(); i = (i + 1) % recids.length) {
             byte[] read = store.get(recids[i], BYTE_ARRAY_NOSIZE);
             assertThat(read).isEqualTo(value(i, read == null ? 0 : read.length));

@@ -301,7 +301,8 @@ public abstract class ClientTransportContract {
         }
         assertServed(node);
         WatchAnswer refused = ScriptedWatch.change("k", "last");
-        CompletableFuture<Boolean> last = CompletableFuture.supplyAsync(() -> sent(slowWatch, refused));
+        CompletableFuture<Boolean> last =
+                CompletableFuture.supplyAsync(() -> sent(slowWatch, refused), task -> new Thread(task).start());
         for (int i = 0; i < taken; i++) {
             assertThat(read(slow).equals(i + padding)).as("change %d", i).isTrue();
         }
@@ -392,7 +393,7 @@ public abstract class ClientTransportContract {
         Reply<RangeAnswer> reply = next(held);
         node.services().onRange((request, newReply) -> newReply.complete(ScriptedServices.found("k", "new")));
         CompletableFuture<Void> drained =
-                CompletableFuture.runAsync(() -> node.transport().drain(LONG));
+                CompletableFuture.runAsync(() -> node.transport().drain(LONG), task -> new Thread(task).start());
         await(() -> !acceptsCalls(url), "new calls to be rejected");
         assertThat(drained).as("a call is still in progress").isNotDone();
         reply.complete(ScriptedServices.found("k", "in-time"));
@@ -430,7 +431,7 @@ public abstract class ClientTransportContract {
         watch.send(ScriptedWatch.change("k", "v"));
         assertThat(read(client)).isEqualTo("v");
         CompletableFuture<Void> drained =
-                CompletableFuture.runAsync(() -> node.transport().drain(LONG));
+                CompletableFuture.runAsync(() -> node.transport().drain(LONG), task -> new Thread(task).start());
         assertThat(catchThrowable(() -> read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
         await(() -> watch.calls().contains("close"), "the end of the stream");
         client.close();

@@ -184,7 +184,7 @@ class ConnectionsTest {
             node.services.onPut((request, reply) -> asked.complete(reply));
             Future<PutResponse> call = KVGrpc.newFutureStub(node.channel()).put(PUT);
             Reply<PutAnswer> reply = asked.get(30, TimeUnit.SECONDS);
-            CompletableFuture<Void> drained = CompletableFuture.runAsync(node::drain);
+            CompletableFuture<Void> drained = CompletableFuture.runAsync(node::drain, task -> new Thread(task).start());
             assertThat(drained.isDone()).isFalse();
             reply.complete(new PutAnswer(ScriptedServices.HEADER, null));
             assertThat(call.get(30, TimeUnit.SECONDS).hasHeader()).isTrue();

@@ -39,7 +39,8 @@ final class GracefulStopTest {
                         .call(1, "/etcdserverpb.KV/Range", new byte[0])
                         .flush();
                 Reply<RangeAnswer> reply = pending.get(60, TimeUnit.SECONDS);
-                stopped = CompletableFuture.runAsync(() -> node.transport.drain(Duration.ofMinutes(5)));
+                stopped = CompletableFuture.runAsync(
+                        () -> node.transport.drain(Duration.ofMinutes(5)), task -> new Thread(task).start());
                 client.frame(
                                 Frames.PING,
                                 Frames.ACK,

@@ -7,6 +7,7 @@ import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusException;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.LogProgress;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
@@ -80,6 +81,11 @@ final class RatisConsensus implements Consensus {
                     new ConsensusException(new ProposalFailure.NotLeader(Optional.empty())));
         }
         return one.get().transfer(to);
+    }
+
+    @Override
+    public LogProgress logProgress() {
+        return closed ? LogProgress.IDLE : member.map(RatisMember::logProgress).orElse(LogProgress.IDLE);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusException;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.LogProgress;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
@@ -355,6 +356,12 @@ final class RatisMember {
             }
         });
         return done;
+    }
+
+    LogProgress logProgress() {
+        return node.map(running -> new LogProgress(
+                        running.log().getNextIndex() - 1, running.log().getFlushIndex(), false))
+                .orElse(LogProgress.IDLE);
     }
 
     ConsensusStatus status() {

@@ -280,6 +280,7 @@ public final class ClusterRun {
         if (violations.isEmpty()) {
             Judgement judgement = new Judgement(simulation, fleet.nodes(), population.users(), recorder, violations);
             judgement.requireProgress();
+            judgement.requireProgressDespiteDiskTrouble(coverage);
             judgement.requireEveryVoterCanLead();
             judgement.requireEqualStates();
             judgement.requireRights();

@@ -72,6 +72,16 @@ final class Judgement {
         }
     }
 
+    /** See {@link ProgressCheck}. */
+    void requireProgressDespiteDiskTrouble(Coverage coverage) {
+        if (violations.isEmpty()) {
+            List<SimulatedNode> voters = nodes.stream()
+                    .filter(node -> recorder.committed().membership().voters().contains(node.id()))
+                    .toList();
+            ProgressCheck.runAny(simulation, voters, users.root(), violations, coverage);
+        }
+    }
+
     private SimulatedNode voter() {
         return nodes.stream()
                 .filter(any -> recorder.committed().membership().voters().contains(any.id()))

@@ -65,6 +65,7 @@ final class PlantedBugs {
         bugs.addAll(ofReplication());
         bugs.addAll(ofReads());
         bugs.addAll(ofProposals());
+        bugs.addAll(PlantedProgressBugs.all());
         bugs.addAll(PlantedMembershipBugs.all());
         bugs.addAll(PlantedServiceBugs.all());
         bugs.addAll(PlantedUserBugs.all());

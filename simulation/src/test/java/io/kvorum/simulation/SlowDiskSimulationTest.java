@@ -8,21 +8,12 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.simulation.node.NodeWatch;
 import io.kvorum.simulation.node.SimulatedNode;
-import io.kvorum.spi.MemberId;
-import io.kvorum.spi.consensus.Bootstrap;
-import io.kvorum.spi.consensus.ConsensusStatus;
-import io.kvorum.spi.consensus.Member;
-import io.kvorum.spi.consensus.Membership;
 import io.kvorum.tck.sim.Simulation;
 import io.kvorum.tck.sim.disk.CrashLoss;
-import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,26 +29,11 @@ class SlowDiskSimulationTest {
             RangeRequest.newBuilder().setKey(PUT.getKey()).build();
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private final Simulation simulation = new Simulation(1);
-    private final List<SimulatedNode> nodes = new ArrayList<>();
-    private final long firstTerm;
+    private final ThreeMembers cluster = new ThreeMembers(1, DefaultParts.raft());
+    private final Simulation simulation = cluster.simulation;
+    private final List<SimulatedNode> nodes = cluster.nodes;
+    private final long firstTerm = cluster.term();
     private int failures;
-
-    SlowDiskSimulationTest() {
-        SimulatedNetwork network = new SimulatedNetwork(simulation);
-        List<Member> founders = LongStream.rangeClosed(1, 3)
-                .mapToObj(id -> SimulatedNode.founder(new MemberId(id)))
-                .toList();
-        Bootstrap bootstrap = new Bootstrap.New(new Membership(founders, List.of()));
-        founders.forEach(founder -> nodes.add(
-                new SimulatedNode(simulation, network, DefaultParts.raft(), founder, bootstrap, NodeWatch.NONE)));
-        nodes.forEach(SimulatedNode::start);
-        assertThat(simulation.runUntil(() -> nodes.stream().allMatch(SimulatedNode::isServing), LIMIT))
-                .isTrue();
-        simulation.runFor(Duration.ofSeconds(2));
-        Collections.rotate(nodes, -leader());
-        firstTerm = term();
-    }
 
     @ParameterizedTest
     @CsvSource({"0, 300", "1, 300", "1, 30", "0, 1500", "1, 1500"})
@@ -69,8 +45,8 @@ class SlowDiskSimulationTest {
 
         assertThat(slowestMedian(Duration.ofSeconds(20))).isLessThan(2 * normal);
         assertThat(failures).isZero();
-        assertThat(leader()).isNotEqualTo(slow);
-        assertThat(term() - firstTerm).as("elections").isEqualTo(slow == 0 ? 1 : 0);
+        assertThat(cluster.leader()).isNotEqualTo(slow);
+        assertThat(cluster.term() - firstTerm).as("elections").isEqualTo(slow == 0 ? 1 : 0);
     }
 
     @ParameterizedTest
@@ -81,7 +57,7 @@ class SlowDiskSimulationTest {
         slowestMedian(Duration.ofSeconds(40));
 
         assertThat(failures).isZero();
-        assertThat(term()).isEqualTo(firstTerm);
+        assertThat(cluster.term()).isEqualTo(firstTerm);
     }
 
     /** An election needs two syncs in a row, the candidate's and a voter's, and each is longer than the election timeout here. */
@@ -92,15 +68,15 @@ class SlowDiskSimulationTest {
         nodes.get(2).setSyncTime(Duration.ofMillis(secondMilliseconds));
         nodes.remove(0).crash(CrashLoss.NOTHING);
 
-        assertThat(simulation.runUntil(() -> leader() >= 0, LIMIT.multipliedBy(3)))
+        assertThat(simulation.runUntil(() -> cluster.leader() >= 0, LIMIT.multipliedBy(3)))
                 .as("a leader is elected")
                 .isTrue();
 
         simulation.runFor(LIMIT);
-        long term = term();
+        long term = cluster.term();
         slowestMedian(Duration.ofSeconds(20));
         assertThat(failures).isZero();
-        assertThat(term()).isEqualTo(term).isLessThanOrEqualTo(firstTerm + 4);
+        assertThat(cluster.term()).isEqualTo(term).isLessThanOrEqualTo(firstTerm + 4);
     }
 
     @ParameterizedTest
@@ -174,19 +150,5 @@ class SlowDiskSimulationTest {
                 .as("the call ends")
                 .isTrue();
         return simulation.nanoseconds() - begun;
-    }
-
-    private int leader() {
-        return nodes.stream()
-                .map(node -> node.consensus().status().role())
-                .toList()
-                .indexOf(ConsensusStatus.Role.LEADER);
-    }
-
-    private long term() {
-        return nodes.stream()
-                .mapToLong(node -> node.consensus().status().term())
-                .max()
-                .orElseThrow();
     }
 }

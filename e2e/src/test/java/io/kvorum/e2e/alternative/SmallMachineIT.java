@@ -3,6 +3,7 @@ package io.kvorum.e2e.alternative;
 import io.kvorum.e2e.JetcdIT;
 import io.kvorum.e2e.KillIT;
 import io.kvorum.e2e.TlsIT;
+import io.kvorum.e2e.cluster.DiskTroubleIT;
 import io.kvorum.e2e.cluster.FailuresIT;
 import io.kvorum.e2e.cluster.SlowSyncsIT;
 import io.kvorum.server.process.MachineKindIT;
@@ -28,4 +29,7 @@ final class SmallMachineIT {
 
     @Nested
     final class SlowSyncs extends SlowSyncsIT {}
+
+    @Nested
+    final class DiskTrouble extends DiskTroubleIT {}
 }

@@ -34,6 +34,11 @@ public final class Clusters {
 
     /** Starts one process for each list of flags. */
     public static TestCluster start(Path directory, List<List<String>> flags) {
+        return start(directory, flags, Map.of());
+    }
+
+    /** The same with further environment variables. */
+    public static TestCluster start(Path directory, List<List<String>> flags, Map<String, String> environment) {
         TestCluster.Builder builder = of(flags.size()).directory(directory).processes();
         PackagedServer.launcher().ifPresent(builder::program);
         for (int i = 0; i < flags.size(); i++) {
@@ -42,6 +47,7 @@ public final class Clusters {
         return builder.environment(all -> {
                     Map<String, String> variables = new HashMap<>(ChosenParts.variables(all, directory));
                     variables.putAll(PackagedServer.variables());
+                    variables.putAll(environment);
                     return variables;
                 })
                 .start();

@@ -96,6 +96,8 @@ public final class SimulatedNode {
     private Services services;
     private Consensus consensus;
     private StorageBackend storage;
+    private LimitedLog log;
+    private long storageFreeBytes = Long.MAX_VALUE;
     private boolean ready;
     private boolean born;
     private boolean promised;
@@ -306,6 +308,18 @@ public final class SimulatedNode {
         }
     }
 
+    /** Limits the free space of the log, if there is one, for the present life; {@link Long#MAX_VALUE} lifts the limit. */
+    public void setLogFreeBytes(long bytes) {
+        if (log != null) {
+            log.setFreeBytes(bytes);
+        }
+    }
+
+    /** Sets the free space that the storage's disk reports. */
+    public void setStorageFreeBytes(long bytes) {
+        storageFreeBytes = bytes;
+    }
+
     /** Sets the speed of this node's clock; lasts over its lives. */
     public void setClockRate(double rate) {
         clockRate = rate * parts.clockRate();
@@ -366,7 +380,7 @@ public final class SimulatedNode {
                 engineConfig(),
                 runtime,
                 storage,
-                SnapshotLoading.BUFFERED,
+                new SnapshotLoading(false, () -> storageFreeBytes),
                 peers,
                 List.of(),
                 Optional.of(new Checkpointing(checkpoint, CHECKPOINT_BYTES)));
@@ -374,7 +388,8 @@ public final class SimulatedNode {
         consensus = watch.watch(
                 id,
                 consensusFactory.create(
-                        consensusConfig(consensusFactory), new NodeConsensusContext(bootstrap, wal, peers)));
+                        consensusConfig(consensusFactory),
+                        new NodeConsensusContext(bootstrap, replay -> log = new LimitedLog(wal.open(replay)), peers)));
         Map<String, Exporter> exporters = watch.exporters(new NodeExporterContext(runtime, CLUSTER_ID, id));
         if (!exporters.isEmpty()) {
             engine.export(new ExportSettings(exporters, EXPORT_HISTORY_BYTES, exportPositions), peers);

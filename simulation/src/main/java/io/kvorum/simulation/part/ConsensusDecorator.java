@@ -4,6 +4,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.LogProgress;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
@@ -82,5 +83,10 @@ public class ConsensusDecorator implements Consensus {
     @Override
     public void close() {
         consensus.close();
+    }
+
+    @Override
+    public LogProgress logProgress() {
+        return consensus.logProgress();
     }
 }

@@ -39,7 +39,7 @@ public record IndexMemory(KeyIndex index) {
 
     static long measure(IndexNode node, boolean asUnpacked) {
         if (node instanceof IndexLeaf leaf) {
-            return leaf.heapBytes() + reserve(leaf.keyBytes(), leaf.size());
+            return leaf.heapBytes() + reserve(leaf.keyBytes(), leaf.size()) * leaf.live() / Math.max(1, leaf.size());
         }
         if (node instanceof SavedBranch saved) {
             PackedBranch packed = saved.packed();

@@ -1,0 +1,120 @@
+package io.kvorum.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
+import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
+import io.kvorum.api.etcdserverpb.StatusRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.server.process.PackagedServer;
+import io.kvorum.server.process.ServerProcess;
+import io.kvorum.testing.Await;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A member with 128 MiB of heap is filled with keys, far below its quota. */
+final class HeapLimitIT {
+    private static final int KEYS_PER_TRANSACTION = 128;
+    private static final int PREFIXES = 32;
+
+    private final Random random = new Random(1);
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest(name = "keys of {0} bytes in {1} deletions")
+    @CsvSource({"1000, 1", "100, 8"})
+    void writesAreRejectedUntilKeysAreDeleted(int keyBytes, int deletions) {
+        try (ServerProcess server = start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            assertThatThrownBy(() -> fill(client, keyBytes, 0)).hasMessageContaining("--state-memory-bytes");
+            server.kill();
+        }
+        try (ServerProcess server = start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            if (deletions > 1) {
+                assertThatThrownBy(() -> deleteBelow(client, PREFIXES))
+                        .hasMessageContaining("delete ranges of fewer than");
+            }
+            for (int part = 1; part <= deletions; part++) {
+                assertThat(deleteBelow(client, part * PREFIXES / deletions)).isGreaterThan(5_000);
+            }
+            server.kill();
+        }
+        try (ServerProcess server = start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            compactAndWrite(server, client);
+        }
+    }
+
+    @Test
+    void aLeaseWithAllKeysCanBeRevoked() {
+        try (ServerProcess server = start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            client.lease()
+                    .leaseGrant(LeaseGrantRequest.newBuilder()
+                            .setID(1)
+                            .setTTL(3_600)
+                            .build());
+            assertThatThrownBy(() -> fill(client, 20, 1)).hasMessageContaining("--state-memory-bytes");
+            client.lease().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(1).build());
+            compactAndWrite(server, client);
+        }
+    }
+
+    private ServerProcess start() {
+        return ServerProcess.in(directory)
+                .variable("KVORUM_JAVA_OPTS", PackagedServer.javaOptions("-Xmx128m"))
+                .start();
+    }
+
+    private void fill(GrpcClient client, int keyBytes, long lease) {
+        for (long bytes = 0; bytes < 128 << 20; bytes += (long) KEYS_PER_TRANSACTION * keyBytes) {
+            TxnRequest.Builder transaction = TxnRequest.newBuilder();
+            for (int i = 0; i < KEYS_PER_TRANSACTION; i++) {
+                byte[] key = new byte[keyBytes];
+                random.nextBytes(key);
+                key[0] = (byte) random.nextInt(PREFIXES);
+                transaction
+                        .addSuccessBuilder()
+                        .getRequestPutBuilder()
+                        .setKey(ByteString.copyFrom(key))
+                        .setLease(lease);
+            }
+            client.kv().txn(transaction.build());
+        }
+    }
+
+    private static long deleteBelow(GrpcClient client, int prefix) {
+        return client.kv()
+                .deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFrom(new byte[1]))
+                        .setRangeEnd(ByteString.copyFrom(new byte[] {(byte) prefix}))
+                        .build())
+                .getDeleted();
+    }
+
+    private static void compactAndWrite(ServerProcess server, GrpcClient client) {
+        long revision = client.get("key").getHeader().getRevision();
+        client.kv()
+                .compact(CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build());
+        Await.until(
+                server::log,
+                () -> client.maintenance()
+                                .status(StatusRequest.getDefaultInstance())
+                                .getErrorsCount()
+                        == 0);
+        assertThat(client.put("key", "value")).isEqualTo(revision + 1);
+    }
+}

@@ -41,6 +41,7 @@ class TakenOverStateTest {
     @Test
     void r320_aMemberThatWasFoundCorruptServesNoWatchAfterARestart() {
         raiseCorruptionOf(3);
+        world.run(Duration.ofMillis(10));
         restartWithoutEntries();
 
         assertThat(watch(3).failure).hasMessage(ErrorCode.CORRUPT.text());

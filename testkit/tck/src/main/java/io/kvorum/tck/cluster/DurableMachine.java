@@ -13,6 +13,7 @@ import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
 import io.kvorum.tck.sim.disk.SimulatedFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class DurableMachine implements ReplicatedStateMachine {
 
     private final String member;
     private final Lane lane;
+    private final SimulatedRuntime runtime;
     private final Lane writing;
     private final SimulatedDisk disk;
     private final AppliedHistory history;
@@ -48,6 +50,7 @@ public final class DurableMachine implements ReplicatedStateMachine {
     DurableMachine(String member, SimulatedRuntime runtime, SimulatedDisk disk, AppliedHistory history) {
         this.member = member;
         this.lane = runtime.lane("apply", 1024);
+        this.runtime = runtime;
         this.writing = runtime.lane("data", 1024);
         this.disk = disk;
         this.history = history;
@@ -101,17 +104,24 @@ public final class DurableMachine implements ReplicatedStateMachine {
         becomingDurable = true;
         MachineState state = new MachineState(applied, commands);
         CompletableFuture<Long> done = new CompletableFuture<>();
-        writing.offer(() -> {
-            Path next = STATE.resolveSibling("next");
-            disk.delete(next);
-            SimulatedFile file = disk.open(next);
-            file.append(state.encode());
-            file.sync();
-            disk.rename(next, STATE);
-            becomingDurable = false;
-            done.complete(state.applied().index());
-        });
+        writing.offer(() -> flush(state, done));
         return done;
+    }
+
+    /** Waits for space, as a storage does. */
+    private void flush(MachineState state, CompletableFuture<Long> done) {
+        if (disk.free() < state.encode().length) {
+            runtime.schedule(writing, Duration.ofMillis(100), () -> flush(state, done));
+            return;
+        }
+        Path next = STATE.resolveSibling("next");
+        disk.delete(next);
+        SimulatedFile file = disk.open(next);
+        file.append(state.encode());
+        file.sync();
+        disk.rename(next, STATE);
+        becomingDurable = false;
+        done.complete(state.applied().index());
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /** Does to the members and their network what a plan says, and undoes it in the end. */
 final class FaultInjector {
@@ -31,6 +32,7 @@ final class FaultInjector {
     private final Coverage coverage;
     private final Trace trace;
     private final MajorityLoss majority;
+    private final RandomGenerator hints;
     private SelfHealing healing;
     private Consumer<Duration> burst;
     private boolean over;
@@ -50,6 +52,7 @@ final class FaultInjector {
         this.coverage = coverage;
         this.trace = trace;
         this.majority = majority;
+        this.hints = simulation.random("hints");
     }
 
     /** Enables the faults of the healing scenario, and lets the hosts decide whether a member may start. */
@@ -198,6 +201,7 @@ final class FaultInjector {
         } else if (fault instanceof Fault.LostMajority lost) {
             return loseMajority(lost);
         } else if (fault instanceof Fault.Isolate isolation) {
+            maybeHintGone(node(isolation.member()));
             return split(place(isolation.member()), isolation.duration());
         } else if (fault instanceof Fault.Split split) {
             return split(split.groups(), split.duration());
@@ -263,8 +267,21 @@ final class FaultInjector {
         }
         coverage.count("crashed processes");
         node.crash(loss);
+        maybeHintGone(node);
         simulation.after(down, () -> startIfDown(node));
         return true;
+    }
+
+    /** Half of the time, the others learn at once that a member is gone. For an isolated member that hint is wrong. */
+    private void maybeHintGone(SimulatedNode gone) {
+        if (gone != null && hints.nextBoolean()) {
+            for (SimulatedNode told : fleet.nodes()) {
+                if (told != gone) {
+                    simulation.after(
+                            Duration.ofNanos(hints.nextInt(5_000_000)), () -> network.hintGone(gone.id(), told.id()));
+                }
+            }
+        }
     }
 
     private boolean empty(SimulatedNode node, Duration down) {

@@ -31,10 +31,8 @@ final class ProgressCheck {
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
     private static final int SMALL_LOG_BYTES = 3_000;
     private static final int SMALL_LOG_PUTS = 100;
-    private static final PutRequest PUT = PutRequest.newBuilder()
-            .setKey(ByteString.copyFromUtf8("probe"))
-            .setValue(ByteString.copyFromUtf8(Judgement.PROBE))
-            .build();
+    private static final PutRequest PUT =
+            PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("probe")).build();
 
     enum Trouble {
         LOG_HANGS,

@@ -22,6 +22,10 @@ abstract sealed class Campaigner extends Role permits PreCandidate, Candidate {
         this.timer = new ElectionTimer(member);
     }
 
+    final int elapsedTicks() {
+        return timer.elapsed();
+    }
+
     /** A majority is for this member. */
     abstract void won();
 

@@ -33,6 +33,10 @@ final class ElectionTimer {
         return elapsed >= timeout;
     }
 
+    int elapsed() {
+        return elapsed;
+    }
+
     /** Whether so little time has passed that a leader that was heard then surely has its majority still. */
     boolean withinLease() {
         return elapsed < member.settings().electionTicks();

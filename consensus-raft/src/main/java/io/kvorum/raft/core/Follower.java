@@ -62,6 +62,13 @@ final class Follower extends Role {
         member.leader().ifPresent(leader -> openReads.forEach(id -> askForIndex(leader, id)));
     }
 
+    /** A wrong hint causes no election, because followers that still hear the leader ignore the pre-vote. */
+    void onPeerGone(MemberId peer) {
+        if (isLeader(peer) && member.settings().preVote() && mayCampaign()) {
+            transitions.campaign(false);
+        }
+    }
+
     /** What a member that takes over a snapshot has is about to be replaced, so it does not offer that to others. */
     private boolean mayCampaign() {
         return member.mayCampaign() && member.installation().isEmpty();

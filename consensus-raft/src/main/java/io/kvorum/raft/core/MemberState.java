@@ -261,6 +261,10 @@ final class MemberState {
 
     /** A number of ticks in [electionTicks, 2 × electionTicks), so that members rarely campaign together. */
     int drawElectionTimeout() {
+        if (settings.preVote() && leader.isPresent()) {
+            // The followers lose their leader at the same time, and PreCandidate decides which of them runs.
+            return settings.electionTicks() + 1;
+        }
         return settings.electionTicks() + random.nextInt(settings.electionTicks());
     }
 

@@ -154,6 +154,13 @@ public final class RaftCore implements Transitions {
         }
     }
 
+    /** Input: a member's process has probably ended. */
+    public void peerGone(MemberId peer) {
+        if (role instanceof Follower follower) {
+            follower.onPeerGone(peer);
+        }
+    }
+
     /** Input: a command; see {@link ProposalOutcome}. */
     public ProposalOutcome propose(Bytes command, ProposalKind kind) {
         return role.propose(command, kind);

@@ -136,6 +136,11 @@ final class Peers implements PeerReceiver {
         return answer;
     }
 
+    @Override
+    public void onPeerGone(MemberId member) {
+        inbox.offer(new Mail.PeerGone(member));
+    }
+
     /** Notes that a message was dropped. Any thread. */
     void refuse(MemberId from, ImplausibleMessageException refusal) {
         arriving.refused(from, refusal);

@@ -23,6 +23,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusException;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.ProposalFailure;
+import io.kvorum.spi.consensus.ProposalListener;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.runtime.Clock;
@@ -243,6 +244,8 @@ final class RaftLoop {
                 receive(incoming);
             } else if (mail instanceof Mail.Read read) {
                 pendingReads.add(read.answer());
+            } else if (mail instanceof Mail.PeerGone gone) {
+                core.peerGone(gone.member());
             } else if (mail instanceof Mail.Offer offer) {
                 snapshots.offered(offer);
             } else if (mail instanceof Mail.Change change) {
@@ -275,6 +278,11 @@ final class RaftLoop {
                 return;
             }
             ProposalOutcome outcome = core.propose(proposal.command(), proposal.kind());
+            if (!(outcome instanceof ProposalOutcome.Refused)
+                    && proposal.onFailure() instanceof ProposalListener listener) {
+                // A leader appends a forwarded command only in the term in which it was sent.
+                listener.onTerm(core.term());
+            }
             if (outcome instanceof ProposalOutcome.Appended appended) {
                 pendingProposals.appended(appended.index(), appended.term(), proposal.onFailure());
             } else if (outcome instanceof ProposalOutcome.Forwarded forwarded) {

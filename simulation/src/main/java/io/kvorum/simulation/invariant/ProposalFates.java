@@ -2,14 +2,17 @@ package io.kvorum.simulation.invariant;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.ProposalFailure;
+import io.kvorum.spi.consensus.ProposalListener;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** What was reported as certainly not committed never commits (CON-4). */
 final class ProposalFates {
     private final Violations violations;
     private final CommittedLog committed;
     private final Map<Bytes, ProposalFailure> refused = new LinkedHashMap<>();
+    private final Map<Bytes, Integer> attempts = new LinkedHashMap<>();
     private long unknown;
 
     ProposalFates(Violations violations, CommittedLog committed) {
@@ -17,12 +20,29 @@ final class ProposalFates {
         this.committed = committed;
     }
 
-    /** The same command may be proposed again after it failed for certain. */
-    void proposed(Bytes command) {
+    /** Records a proposal. A command may be proposed again, so only the failure of its latest attempt counts. */
+    ProposalListener watch(Bytes command, Consumer<ProposalFailure> onFailure) {
         refused.remove(command);
+        int attempt = attempts.merge(command, 1, Integer::sum);
+        return new ProposalListener() {
+            @Override
+            public void accept(ProposalFailure failure) {
+                if (attempts.get(command) == attempt) {
+                    failed(command, failure);
+                }
+                onFailure.accept(failure);
+            }
+
+            @Override
+            public void onTerm(long term) {
+                if (onFailure instanceof ProposalListener listener) {
+                    listener.onTerm(term);
+                }
+            }
+        };
     }
 
-    void failed(Bytes command, ProposalFailure failure) {
+    private void failed(Bytes command, ProposalFailure failure) {
         if (failure.outcomeUnknown()) {
             unknown++;
         } else {

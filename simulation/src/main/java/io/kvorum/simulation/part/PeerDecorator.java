@@ -136,6 +136,11 @@ public class PeerDecorator implements PeerTransport {
                 public CompletionStage<SnapshotSink> onSnapshot(MemberId from, Bytes head) {
                     return receiver.onSnapshot(from, head);
                 }
+
+                @Override
+                public void onPeerGone(MemberId member) {
+                    receiver.onPeerGone(member);
+                }
             });
         }
     }

@@ -1,6 +1,7 @@
 package io.kvorum.spi.peer;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.SnapshotSink;
 import java.util.Optional;
@@ -32,4 +33,11 @@ public interface PeerReceiver {
         return CompletableFuture.failedFuture(
                 new UnsupportedOperationException("this channel does not accept snapshots"));
     }
+
+    /**
+     * A hint that a member's process has ended: its connections were closed, and its port refuses new ones. A transport need not give hints.
+     * They can be wrong and can repeat, so safety must not depend on them. Any thread, also during other calls.
+     */
+    @Experimental
+    default void onPeerGone(MemberId member) {}
 }

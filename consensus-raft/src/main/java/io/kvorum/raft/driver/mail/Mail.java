@@ -29,4 +29,7 @@ public sealed interface Mail {
 
     /** The leader offers a snapshot; the answer says where to put it, or fails if it is not wanted. */
     record Offer(MemberId from, Message.SnapshotOffer offer, CompletableFuture<SnapshotSink> answer) implements Mail {}
+
+    /** See {@link io.kvorum.spi.peer.PeerReceiver#onPeerGone}. */
+    record PeerGone(MemberId member) implements Mail {}
 }

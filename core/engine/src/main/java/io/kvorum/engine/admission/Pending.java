@@ -36,6 +36,9 @@ public final class Pending<Q extends MessageLite, A> {
 
     private KvorumException refusal;
 
+    /** Null before the first one. */
+    private volatile Attempt attempt;
+
     private MemoryBudget memory;
     private long held;
 
@@ -89,6 +92,14 @@ public final class Pending<Q extends MessageLite, A> {
 
     long deadlineNanoseconds() {
         return deadlineNanoseconds;
+    }
+
+    Attempt attempt() {
+        return attempt;
+    }
+
+    void setAttempt(Attempt next) {
+        attempt = next;
     }
 
     boolean isParked() {

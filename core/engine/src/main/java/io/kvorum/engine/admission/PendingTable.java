@@ -69,6 +69,19 @@ final class PendingTable {
         return pending != null && pending.id() == id ? pending : null;
     }
 
+    /** Those that wait now, oldest first. They stay in the table. */
+    List<Pending<?, ?>> waiting() {
+        List<Pending<?, ?>> waiting = new ArrayList<>();
+        long end = nextSequence.get();
+        for (long sequence = Math.max(0, end - slots.length()); sequence < end; sequence++) {
+            Pending<?, ?> pending = slots.get((int) sequence & mask);
+            if (pending != null) {
+                waiting.add(pending);
+            }
+        }
+        return waiting;
+    }
+
     /** How many wait; walks over the unswept part, for metrics. */
     int size() {
         int count = 0;

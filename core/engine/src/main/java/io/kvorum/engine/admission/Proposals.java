@@ -28,6 +28,7 @@ import io.kvorum.state.command.Operations;
 import io.kvorum.state.txn.WriteCost;
 import io.kvorum.state.v2.KeysV2Part;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
@@ -72,6 +73,9 @@ public final class Proposals implements Component {
     private volatile Optional<ReadOnly> readOnly = Optional.empty();
     private volatile boolean stopped;
     private volatile boolean backlogged;
+
+    /** Apply lane. */
+    private long appliedTerm;
 
     /**
      * Makes a path that takes nothing yet.
@@ -214,12 +218,10 @@ public final class Proposals implements Component {
     }
 
     private void hand(Pending<?, ?> pending) {
-        // Consensus may keep the callback long after the command was applied, so it must not refer to the command.
-        long id = pending.id();
+        Attempt attempt = new Attempt(this, pending.id());
+        pending.setAttempt(attempt);
         consensus.propose(
-                pending.command(),
-                freesSpace(pending) ? ProposalKind.INTERNAL : ProposalKind.CLIENT,
-                failure -> fail(id, failure));
+                pending.command(), freesSpace(pending) ? ProposalKind.INTERNAL : ProposalKind.CLIENT, attempt);
     }
 
     /** Requests that an operator needs in order to free space may use the rest of a nearly full log. */
@@ -233,6 +235,30 @@ public final class Proposals implements Component {
                 || operation == Operations.LEASE_CHECKPOINT
                 || pending.request() instanceof TxnRequest txn && WriteCost.of(txn) == 0
                 || pending.request() instanceof KeyWriteRequest write && KeysV2Part.cost(write) == 0;
+    }
+
+    /** Entries up to one of this term were applied, so commands of earlier terms that are still awaited are proposed again. Apply lane. */
+    public void onTermApplied(long term) {
+        if (term > appliedTerm) {
+            appliedTerm = term;
+            for (Pending<?, ?> pending : table.waiting()) {
+                Attempt attempt = pending.attempt();
+                if (attempt != null && attempt.endIfBefore(term) && isAwaited(pending.context())) {
+                    hand(pending);
+                }
+            }
+        }
+    }
+
+    private boolean isAwaited(RequestContext context) {
+        return !context.cancelled()
+                && (context.deadlineNanos() == RequestContext.NO_DEADLINE
+                        || context.deadlineNanos() - runtime.clock().nanoseconds() > 0);
+    }
+
+    @Override
+    public void onReset() {
+        table.waiting().stream().map(Pending::attempt).filter(Objects::nonNull).forEach(Attempt::forgetTerm);
     }
 
     /** Once somebody leads, what waited for that is proposed. */
@@ -299,11 +325,8 @@ public final class Proposals implements Component {
         return backlogged;
     }
 
-    private void fail(long id, ProposalFailure failure) {
-        if (failure instanceof ProposalFailure.Unknown) {
-            // The command may still come: the sweep ends the waiting (R58).
-            return;
-        }
+    /** The command will certainly not commit. */
+    void fail(long id, ProposalFailure failure) {
         if (failure instanceof ProposalFailure.NotLeader) {
             park(id);
             return;

@@ -213,6 +213,7 @@ public final class Applier implements ReplicatedStateMachine {
         membershipContexts.clear();
         components.onApplied(turn.changes());
         int count = (int) (state.publishedIndex() - before);
+        proposals.onTermApplied(entries.get(count - 1).term());
         meters.end(begun, count, state.publishedIndex());
         return count;
     }

@@ -160,16 +160,16 @@ public final class ReadGate implements Component {
         }
     }
 
-    /**
-     * Who waits for an answer of the old leader gets an error at once (R37). Without a leader reads go on asking: there may be one in
-     * time.
-     */
+    /** Reads that wait for the old leader's answer ask the new leader at once; etcd fails them (R37). */
     @Override
     public void onLeaderChanged(Optional<MemberId> leader) {
         if (leader.isPresent()) {
             lane.offer(() -> {
-                refuseAll(currentRound, ErrorCode.LEADER_CHANGED);
-                beginRound();
+                if (currentRound.isEmpty()) {
+                    beginRound();
+                } else {
+                    ask();
+                }
             });
         }
     }

@@ -1,8 +1,10 @@
 package io.kvorum.transport.grpc.peer;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerReceiver;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -25,5 +27,12 @@ final class ChannelTable {
     PeerReceiver receiver(Bytes name) {
         GrpcPeerChannel channel = channels.get(name);
         return channel == null ? null : channel.receiver();
+    }
+
+    void peerGone(MemberId member) {
+        channels.values().stream()
+                .map(GrpcPeerChannel::receiver)
+                .filter(Objects::nonNull)
+                .forEach(receiver -> receiver.onPeerGone(member));
     }
 }

@@ -48,7 +48,7 @@ final class GrpcPeerTransport implements PeerTransport {
                 .map(security::toListenAt)
                 .toList();
         environment = new PeerEnvironment(settings, context, security);
-        roster = new Roster(environment);
+        roster = new Roster(environment, this::refusedConnection);
         calls = new OutgoingCalls(environment, roster);
         outgoingSnapshots = new OutgoingSnapshots(environment, roster);
         inboundMessages = new InboundMessages(environment, roster, channels::receiver);
@@ -102,5 +102,11 @@ final class GrpcPeerTransport implements PeerTransport {
         roster.close();
         listener.close();
         environment.close();
+    }
+
+    private void refusedConnection(MemberId member) {
+        if (!inboundMessages.hears(member)) {
+            channels.peerGone(member);
+        }
     }
 }

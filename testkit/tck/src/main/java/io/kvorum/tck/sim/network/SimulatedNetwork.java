@@ -163,4 +163,12 @@ public final class SimulatedNetwork {
     private long delay() {
         return delayMinimum == delayMaximum ? delayMinimum : random.nextLong(delayMinimum, delayMaximum + 1);
     }
+
+    /** Gives one member the {@linkplain io.kvorum.spi.peer.PeerReceiver#onPeerGone hint} that another has ended, whether or not that is true. */
+    public void hintGone(MemberId gone, MemberId told) {
+        SimulatedPeerTransport transport = members.get(told);
+        if (transport != null) {
+            transport.hintGone(gone);
+        }
+    }
 }

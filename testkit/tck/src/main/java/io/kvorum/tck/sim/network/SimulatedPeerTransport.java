@@ -177,4 +177,10 @@ final class SimulatedPeerTransport implements PeerTransport {
         }
         return knows(sender.memberId());
     }
+
+    void hintGone(MemberId gone) {
+        lane.offer(() -> new TreeMap<>(channels)
+                .values()
+                .forEach(channel -> channel.receiver().onPeerGone(gone)));
+    }
 }

@@ -9,6 +9,7 @@ import io.kvorum.spi.peer.PeerReceiver;
 import io.kvorum.transport.grpc.peer.connection.PeerEnvironment;
 import io.kvorum.transport.grpc.peer.handshake.Door;
 import io.kvorum.transport.grpc.peer.handshake.GuardedCall;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -59,5 +60,12 @@ public final class InboundMessages {
                 senders.remove(key, sender);
             }
         });
+    }
+
+    /** Whether a member has a stream open to this one. */
+    public boolean hears(MemberId member) {
+        return Arrays.stream(Urgency.values())
+                .map(urgency -> senders.get(new Sender(member, urgency)))
+                .anyMatch(sender -> sender != null && sender.isOpen());
     }
 }

@@ -50,6 +50,10 @@ final class InboundSender {
         return current;
     }
 
+    synchronized boolean isOpen() {
+        return current != null;
+    }
+
     /** Ends the stream; nothing of it is handed on after the return. */
     synchronized void dismiss() {
         if (current != null) {

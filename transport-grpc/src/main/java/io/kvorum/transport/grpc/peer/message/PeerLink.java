@@ -11,8 +11,10 @@ import io.kvorum.spi.runtime.Metrics.Counter;
 import io.kvorum.transport.grpc.peer.connection.PeerEnvironment;
 import io.kvorum.transport.grpc.peer.handshake.Refusal;
 import io.kvorum.transport.grpc.peer.handshake.RefusalReason;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
     private static final Duration RETRY_FIRST = Duration.ofMillis(50);
+    /** Time for a dying process to close its listening socket too. */
+    private static final Duration RETRY_PROBE = Duration.ofMillis(5);
+
     private static final Duration RETRY_MAX = Duration.ofMillis(500);
 
     /** A refusal rarely passes by itself, but a membership that was too old does. */
@@ -54,6 +59,7 @@ final class PeerLink {
     private final AtomicBoolean awake = new AtomicBoolean();
     private Attempt attempt;
     private int failures;
+    private boolean everConnected;
     private boolean closed;
     private volatile ManagedChannel usable;
     private volatile long connectedSince;
@@ -158,6 +164,8 @@ final class PeerLink {
 
     private void broken(Attempt which, Status status, Optional<Refusal> refusal) {
         boolean wasConnected = connectedSince != 0;
+        boolean wasStable = wasConnected && environment.nanoseconds() - connectedSince > RETRY_MAX.toNanos();
+        everConnected |= wasConnected;
         attempt = null;
         usable = null;
         connectedSince = 0;
@@ -182,7 +190,13 @@ final class PeerLink {
         } else if (wasConnected || failures == 1) {
             LOG.info("not connected to member {} ({} messages): {}", peer.id(), urgency, Refusal.describe(status));
         }
-        Duration delay = environment.jittered(passesByItself(refusal) ? backOff() : RETRY_REFUSED);
+        if (everConnected
+                && status.getCause() instanceof ConnectException
+                && !(status.getCause() instanceof ConnectTimeoutException)) {
+            peer.refusedConnection();
+        }
+        Duration retry = wasStable ? RETRY_PROBE : backOff();
+        Duration delay = environment.jittered(passesByItself(refusal) ? retry : RETRY_REFUSED);
         loop.schedule(this::connectAgain, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 

@@ -11,6 +11,7 @@ import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,7 @@ public final class RemotePeer {
     private static final int BULK_MESSAGES_MAX = 65_536;
 
     private final MemberId id;
+    private final Consumer<MemberId> onRefused;
     private final LinkMetrics metrics;
     private final PeerLink urgent;
     private final PeerLink bulk;
@@ -31,7 +33,8 @@ public final class RemotePeer {
     private volatile List<PeerAddress> hints = List.of();
     private volatile boolean listed;
 
-    RemotePeer(MemberId id, List<PeerAddress> addresses, PeerEnvironment environment) {
+    RemotePeer(MemberId id, List<PeerAddress> addresses, PeerEnvironment environment, Consumer<MemberId> onRefused) {
+        this.onRefused = onRefused;
         this.id = id;
         this.addresses = addresses;
         this.metrics = new LinkMetrics(
@@ -95,6 +98,10 @@ public final class RemotePeer {
     /** The urgent connection lost all signs of life; what comes first over a new one is not to wait for the old one. */
     void silent() {
         bulk.reconnect("the peer stopped responding on the other connection");
+    }
+
+    void refusedConnection() {
+        onRefused.accept(id);
     }
 
     void send(Urgency urgency, OutboundMessage message) {

@@ -34,6 +34,7 @@ public final class Roster implements Door.Guests {
     private static final int NEWCOMERS_MAX = 16;
 
     private final PeerEnvironment environment;
+    private final Consumer<MemberId> onRefused;
     private final int messageBytesMax;
     private final Counter sentToUnknown;
     private final Map<MemberId, RemotePeer> peers = new ConcurrentHashMap<>();
@@ -41,7 +42,9 @@ public final class Roster implements Door.Guests {
     private volatile Membership membership = Membership.EMPTY;
     private boolean closed;
 
-    public Roster(PeerEnvironment environment) {
+    /** @param onRefused is told when a member that was connected before refuses a connection */
+    public Roster(PeerEnvironment environment, Consumer<MemberId> onRefused) {
+        this.onRefused = onRefused;
         this.environment = environment;
         // The name and the lengths travel in the same message of gRPC.
         this.messageBytesMax = environment.settings().messageBytesMax() - 1_024;
@@ -123,7 +126,7 @@ public final class Roster implements Door.Guests {
         if (known != null) {
             return known;
         }
-        RemotePeer peer = new RemotePeer(id, addresses, environment);
+        RemotePeer peer = new RemotePeer(id, addresses, environment, onRefused);
         peers.put(id, peer);
         peer.start();
         return peer;

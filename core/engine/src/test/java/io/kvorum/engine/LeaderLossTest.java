@@ -90,9 +90,11 @@ class LeaderLossTest {
         world.run(Duration.ofSeconds(1));
         assertThat(read.isOver()).isFalse();
 
+        world.log.quorum = true;
         world.log.lead(new MemberId(3));
         world.run(Duration.ofMillis(100));
-        assertRefused(read::get, ErrorCode.LEADER_CHANGED);
+        assertThat(read.isOver()).isTrue();
+        assertThat(read.get()).isNotNull();
     }
 
     @Test

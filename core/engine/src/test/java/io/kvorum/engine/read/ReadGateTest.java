@@ -101,13 +101,16 @@ class ReadGateTest {
     }
 
     @Test
-    void r37_aChangeOfLeaderRefusesThoseWhoWaitForTheOldOne() {
+    void r37_aReadSurvivesALeaderChange() {
         enter("read");
         simulation.settle();
         gate.onLeaderChanged(Optional.of(new MemberId(2)));
         simulation.settle();
 
-        assertThat(heard).containsExactly("read refused " + ErrorCode.LEADER_CHANGED);
+        assertThat(heard).isEmpty();
+        consensus.asked.forEach(question -> question.complete(1L));
+        simulation.settle();
+        assertThat(heard).containsExactly("read passed");
     }
 
     @Test
@@ -123,7 +126,7 @@ class ReadGateTest {
         old.forEach(question -> question.complete(1L));
         simulation.settle();
 
-        assertThat(heard).containsExactly("read refused " + ErrorCode.LEADER_CHANGED);
+        assertThat(heard).isEmpty();
     }
 
     @Test

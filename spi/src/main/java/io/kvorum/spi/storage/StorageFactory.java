@@ -22,4 +22,14 @@ public interface StorageFactory extends ComponentFactory<StorageBackend, Storage
     default Optional<StorageBackend> view(Config config, StorageContext context) {
         return Optional.empty();
     }
+
+    /**
+     * Opens a damaged storage for {@code kvorumutl salvage}, without modifying its files. Thread and failures are those of {@code create}.
+     *
+     * @return empty if the backend cannot read more than {@link #view} does
+     */
+    @Experimental
+    default Optional<RescuedStorage> rescue(Config config, StorageContext context, RescuedStorage.RowFormats formats) {
+        return Optional.empty();
+    }
 }

@@ -3,6 +3,7 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageCorruptionException;
@@ -11,7 +12,12 @@ import io.kvorum.storage.mapdb.disk.StorageFileDamage;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.disk.UnchangedFiles;
+import io.kvorum.storage.mapdb.page.PageStore;
+import io.kvorum.storage.mapdb.rescue.MapDbRescue;
+import io.kvorum.storage.mapdb.tree.Damage;
+import io.kvorum.storage.mapdb.value.ValueRescue;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +47,28 @@ final class MapDbStorageFactory implements StorageFactory {
     @Override
     public Optional<StorageBackend> view(Config config, StorageContext context) {
         return Optional.of(open(new UnchangedFiles(), config, context, true));
+    }
+
+    @Override
+    public Optional<RescuedStorage> rescue(Config config, StorageContext context, RescuedStorage.RowFormats formats) {
+        StoreFiles unchanged = new UnchangedFiles();
+        try {
+            Path current = new Generations(unchanged, context.directory()).current();
+            if (current == null) {
+                return Optional.empty();
+            }
+            ValueRescue values = new ValueRescue(unchanged, context.directory(), Generations.number(current));
+            PageStore pages = PageStore.open(unchanged, current, StorageSettings.of(config), damage -> {});
+            try {
+                pages.restoreDamagedPages();
+                return Optional.of(new MapDbRescue(pages, values, context.keyspaces(), formats));
+            } catch (IOException | RuntimeException failed) {
+                pages.close();
+                throw failed;
+            }
+        } catch (IOException failed) {
+            throw Damage.ofFile("reading " + context.directory() + " failed", failed);
+        }
     }
 
     private static StorageBackend open(StoreFiles files, Config config, StorageContext context, boolean isView) {

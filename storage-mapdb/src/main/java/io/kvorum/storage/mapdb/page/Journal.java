@@ -72,6 +72,17 @@ public final class Journal implements AutoCloseable {
         refuseRecordsBehind(position);
     }
 
+    /** Passes on the pages of all records that still have their index, whatever their epoch. The pages are not verified. */
+    void visitAllEpochs(Target target) throws IOException {
+        for (long at = RECORDS_START; at < length; at += JournalRecord.SECTOR) {
+            read(at, JournalRecord.HEAD_BYTES);
+            JournalRecord record = JournalRecord.head(buffer, salt);
+            if (record != null && index(record, at) != null) {
+                replay(record, at, target);
+            }
+        }
+    }
+
     /** Whether the store was ever opened again or committed to after it had been made; {@link #hasHead} comes first. */
     public boolean wasUsed() throws IOException {
         return epoch > 1 || wholeRecord(RECORDS_START) != null;

@@ -119,6 +119,18 @@ public final class PageStore implements AutoCloseable {
         checkpoint();
     }
 
+    /** Restores the damaged pages whose current version is still in an old record of the journal. Only for salvage. */
+    public void restoreDamagedPages() throws IOException {
+        journal.visitAllEpochs((number, checksum, page) -> {
+            if (number < pages(dataLength)
+                    && checksum == PageTable.checksum(table.seal(number))
+                    && reader.inFile(number) == null) {
+                // Reads verify the copy like any other page
+                data.write(page, number);
+            }
+        });
+    }
+
     private void requireLength() throws StorageFileDamage {
         long last = pages(dataLength) - 1;
         while (last >= 0 && PageTable.checksum(table.seal(last)) == PageChecksum.NEVER_WRITTEN) {

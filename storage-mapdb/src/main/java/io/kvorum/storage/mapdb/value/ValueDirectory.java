@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +58,20 @@ public final class ValueDirectory {
 
     private Path file(int number) {
         return path.resolve(number + ".values");
+    }
+
+    /** The files on disk, whether or not a catalog lists them. Their live sizes are unknown, and given as 0. */
+    List<ValueFile> list() throws IOException {
+        List<ValueFile> found = new ArrayList<>();
+        for (String name : files.list(path)) {
+            if (name.matches("[0-9]{1,9}\\.values")) {
+                try (StoreFile file = files.open(path.resolve(name))) {
+                    found.add(
+                            new ValueFile(Integer.parseInt(name.substring(0, name.indexOf('.'))), file.length(), 0, 0));
+                }
+            }
+        }
+        return found;
     }
 
     /** Checks that the listed files are complete, and deletes all others. */

@@ -29,7 +29,7 @@ public final class ValueFiles {
     private static final int FILE_DIVISOR = 16;
 
     private static final long FILE_BYTES_MIN = 1L << 20;
-    private static final long FILE_BYTES_MAX = 64L << 20;
+    static final long FILE_BYTES_MAX = 64L << 20;
     private static final int REUSED_BUFFER_BYTES = 128 << 10;
 
     private final ValueCatalog.Identity identity;

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 record ValueReference(int file, int position, int recordBytes, int valueBytes) {
     private static final int BYTES = Long.BYTES + 4 * Integer.BYTES;
+    private static final int PLAUSIBLE_VALUE_BYTES_MAX = 256 << 20;
+
+    /** More than a record's header, keyspace name and key. */
+    private static final int PLAUSIBLE_OVERHEAD_BYTES_MAX = 1024;
 
     /** Returns null if {@code stored} is an ordinary value. */
     static @Nullable ValueReference decode(Bytes stored, long marker) {
@@ -25,6 +29,23 @@ record ValueReference(int file, int position, int recordBytes, int valueBytes) {
         return fields.getLong() == marker
                 ? new ValueReference(fields.getInt(), fields.getInt(), fields.getInt(), fields.getInt())
                 : null;
+    }
+
+    /** For an unknown marker. Returns null if {@code stored} cannot be a reference; an ordinary value may also look like one. */
+    static @Nullable ValueReference decodeIfPlausible(Bytes stored) {
+        ValueReference reference =
+                stored.length() == BYTES ? decode(stored, stored.toByteBuffer().getLong()) : null;
+        return reference != null && reference.isPlausible() ? reference : null;
+    }
+
+    private boolean isPlausible() {
+        return file > 0
+                && position >= 0
+                && position < ValueFiles.FILE_BYTES_MAX
+                && recordBytes > ValueRecord.HEADER_BYTES
+                && valueBytes > 0
+                && valueBytes <= PLAUSIBLE_VALUE_BYTES_MAX
+                && recordBytes - valueBytes <= PLAUSIBLE_OVERHEAD_BYTES_MAX;
     }
 
     Bytes encode(long marker) {

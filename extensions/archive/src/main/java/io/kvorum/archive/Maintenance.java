@@ -45,6 +45,7 @@ final class Maintenance {
     private final Duration hashInterval;
     private final Duration period;
     private final Retention retention;
+    private final Ages ages;
     private final ReadBack readBack;
     private final AtomicBoolean makingRoom = new AtomicBoolean();
     private long hashRequestedMilliseconds;
@@ -63,8 +64,8 @@ final class Maintenance {
         Duration readBackInterval = config.get(ArchiveSettings.READ_BACK_INTERVAL);
         this.period = Collections.min(List.of(PERIOD, baseInterval, hashInterval, readBackInterval));
         long maxBytes = config.get(ArchiveSettings.MAX_BYTES);
-        this.retention =
-                new Retention(config.get(ArchiveSettings.RETENTION), maxBytes == 0 ? Long.MAX_VALUE : maxBytes);
+        this.retention = new Retention(maxBytes == 0 ? Long.MAX_VALUE : maxBytes);
+        this.ages = new Ages(runtime.clock(), config.get(ArchiveSettings.RETENTION));
         this.readBack = new ReadBack(archive, runtime.clock(), readBackInterval, metrics);
     }
 
@@ -138,8 +139,7 @@ final class Maintenance {
             return false;
         }
         TimelineWriter writer = new TimelineWriter(archive, own.get().timeline(), runtime.secureRandom());
-        List<Retention.Expiry> expired =
-                retention.expired(catalogue, own.get(), runtime.clock().wallMilliseconds());
+        List<Retention.Expiry> expired = retention.expired(catalogue, own.get(), ages.isOld(catalogue));
         Set<ArchiveObject> intact = new HashSet<>();
         for (Retention.Expiry expiry : expired) {
             // An earlier read-back does not count: the base snapshot may have been damaged since.

@@ -4,13 +4,13 @@ import io.kvorum.archive.catalogue.Catalogue;
 import io.kvorum.archive.catalogue.History;
 import io.kvorum.archive.format.ArchiveObject;
 import io.kvorum.archive.format.Inventory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
-/** Selects what to delete from an archive, oldest first. A pure function of the catalogue and the time. */
-record Retention(Duration maxAge, long maxBytes) {
+/** Selects what to delete from an archive, oldest first. A pure function of the catalogue and the ages. */
+record Retention(long maxBytes) {
     /**
      * Objects that expire together.
      *
@@ -24,16 +24,16 @@ record Retention(Duration maxAge, long maxBytes) {
      * @param keeper the writer's timeline, whose newest base snapshot and log never expire. Every
      *     {@link Expiry#successor} is in this timeline
      */
-    List<Expiry> expired(Catalogue catalogue, Inventory keeper, long nowMilliseconds) {
+    List<Expiry> expired(Catalogue catalogue, Inventory keeper, LongPredicate isOld) {
         if (!keeper.isRecoverable()) {
             return List.of();
         }
-        List<Expiry> candidates = new ArrayList<>(abandoned(catalogue, keeper, nowMilliseconds));
+        List<Expiry> candidates = new ArrayList<>(abandoned(catalogue, keeper, isOld));
         candidates.addAll(olderBases(keeper));
         long bytes = catalogue.timelines().stream().mapToLong(Inventory::bytes).sum();
         List<Expiry> expired = new ArrayList<>();
         for (Expiry expiry : candidates) {
-            if (bytes > maxBytes || isOld(expiry.endMilliseconds, nowMilliseconds)) {
+            if (bytes > maxBytes || isOld.test(expiry.endMilliseconds)) {
                 expired.add(expiry);
                 bytes -= expiry.objects.stream().mapToLong(ArchiveObject::bytes).sum();
             }
@@ -41,12 +41,8 @@ record Retention(Duration maxAge, long maxBytes) {
         return expired;
     }
 
-    private boolean isOld(long milliseconds, long nowMilliseconds) {
-        return nowMilliseconds - milliseconds > maxAge.toMillis();
-    }
-
     /** Only the writer of the newest state deletes other timelines. A deposed leader does not, nor do two competing clusters. */
-    private List<Expiry> abandoned(Catalogue catalogue, Inventory keeper, long nowMilliseconds) {
+    private List<Expiry> abandoned(Catalogue catalogue, Inventory keeper, LongPredicate isOld) {
         Optional<History> current =
                 catalogue.current().filter(history -> history.head().equals(keeper));
         if (current.isEmpty()) {
@@ -66,7 +62,7 @@ record Retention(Duration maxAge, long maxBytes) {
                     .mapToLong(successor -> successor.timeline().createdMilliseconds())
                     .reduce(timeline.endMilliseconds(), Math::max);
             // A later timeline belongs to a later leader, which may still be uploading its first snapshot.
-            if (number < keeper.timeline().number() || isOld(end, nowMilliseconds)) {
+            if (number < keeper.timeline().number() || isOld.test(end)) {
                 abandoned.add(new Expiry(
                         timeline.objects().toList(), timeline.ancestry().records(), keeper.newestBase(), end));
             }

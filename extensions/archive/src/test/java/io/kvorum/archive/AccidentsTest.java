@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class AccidentsTest {
     private static final Map<ConfigKey<?>, String> SHORT =
             Map.of(ArchiveSettings.BASE_INTERVAL, "10s", ArchiveSettings.RETENTION, "30s");
+    private static final Map<ConfigKey<?>, String> LONGER =
+            Map.of(ArchiveSettings.BASE_INTERVAL, "10s", ArchiveSettings.RETENTION, "100s");
 
     private final FailingStore store = new FailingStore();
     private final ArchivedCluster cluster = new ArchivedCluster(store);
@@ -296,6 +298,30 @@ final class AccidentsTest {
             leader.idle(1);
             assertThat(cluster.restore(Target.LATEST)).isEqualTo(cluster.position());
         }
+        assertThat(cluster.latest().bases()).hasSize(1);
+    }
+
+    @Test
+    void aClockThatJumpsAheadDeletesNothingEarly() throws IOException {
+        Leader leader = cluster.lead(LONGER).write(30);
+        cluster.runtime.setWallSkew(Duration.ofDays(365));
+        leader.write(30).exporter.stop();
+        assertThat(cluster.latest().start().index()).isOne();
+
+        Leader restarted = cluster.lead(LONGER).write(30);
+        assertThat(cluster.latest().start().index()).isOne();
+        restarted.write(50);
+        assertThat(cluster.latest().start().index()).isGreaterThan(1);
+    }
+
+    @Test
+    void afterALongPauseAnIdleLeaderWaitsForOneRetentionPeriod() throws IOException {
+        cluster.lead(LONGER).write(30).exporter.stop();
+        cluster.runtime.setWallSkew(Duration.ofDays(365));
+
+        Leader leader = cluster.lead(LONGER).idle(90);
+        assertThat(cluster.latest().start().index()).isOne();
+        leader.idle(50);
         assertThat(cluster.latest().bases()).hasSize(1);
     }
 

@@ -248,6 +248,38 @@ final class UndeleteTest {
     }
 
     @Test
+    void anArchiveWithTheSameClusterIdAndOtherKeysIsRefused() {
+        startWithArchive();
+        ctl("put /p/a other", "del /p/a", "put /q other");
+        awaitArchive(4);
+        start();
+        ctl("put /p/a mine", "del /p/a", "put /q mine", "compact 4");
+        for (String selection : List.of("", " --revision=2", " --at=now --accept-incomplete")) {
+            assertThat(undelete("/p --archive=archive" + selection))
+                    .contains("keys at revision 4 differ")
+                    .endsWith("exit 1");
+        }
+
+        ctl("put /r 1", "compact 5");
+        assertThat(undelete("/p --archive=archive --revision=2")).contains("keys at revision 4 differ");
+        ctl("del /q");
+        assertThat(undelete("/p --archive=archive --revision=2"))
+                .contains("may be another cluster's")
+                .endsWith("exit 1");
+        assertThat(keys()).isEmpty();
+    }
+
+    @Test
+    void aUserWhoMayOnlyAccessThePrefixCanUseTheArchive() {
+        startWithArchive();
+        ctl("user add root --no-password", "user grant-role root root", "user add ann:pw", "role add p");
+        ctl("role grant-permission --prefix p readwrite /p", "user grant-role ann p");
+        ctl("put /p/a 1", "del /p/a", "compact 3", "put /q 1", "auth enable");
+        awaitArchive(4);
+        assertThat(undelete("/p --archive=archive --user=ann:pw")).endsWith("Restored 1 key\nexit 0");
+    }
+
+    @Test
     void anotherClustersArchiveIsRefused() {
         startWithArchive();
         start("initial-cluster-token", "other");

@@ -17,9 +17,14 @@ import java.nio.file.StandardOpenOption;
  * @param endRevision the newest known revision of the history that the timeline belongs to
  * @param deletions empty unless a deletion was searched for
  */
-public record ArchiveExtract(long revision, long milliseconds, long endRevision, Deletions deletions) {
+public record ArchiveExtract(long revision, long milliseconds, long endRevision, Deletions deletions, Sample sample) {
     private static final String FILE = "summary";
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
+
+    /** The archive's newest state, from which the pairs in {@link KeyFile#sample} are taken. */
+    public record Sample(long revision, long compactRevision) {
+        public static final Sample NONE = new Sample(0, 0);
+    }
 
     public void writeTo(Path directory) throws IOException {
         try (DataOutputStream out =
@@ -30,6 +35,8 @@ public record ArchiveExtract(long revision, long milliseconds, long endRevision,
             out.writeLong(endRevision);
             write(deletions.latest(), out);
             write(deletions.largest(), out);
+            out.writeLong(sample.revision());
+            out.writeLong(sample.compactRevision());
         }
     }
 
@@ -44,7 +51,12 @@ public record ArchiveExtract(long revision, long milliseconds, long endRevision,
             if (in.readInt() != FORMAT) {
                 throw new Failure(Failure.ERROR, "kvorumutl is from another release; use the kvorumctl beside it");
             }
-            return new ArchiveExtract(in.readLong(), in.readLong(), in.readLong(), new Deletions(read(in), read(in)));
+            return new ArchiveExtract(
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    new Deletions(read(in), read(in)),
+                    new Sample(in.readLong(), in.readLong()));
         }
     }
 

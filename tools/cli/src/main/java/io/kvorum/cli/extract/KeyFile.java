@@ -23,6 +23,11 @@ public record KeyFile(Path path) {
         return new KeyFile(directory.resolve("past"));
     }
 
+    /** The file for the most recently written pairs of an archive, which identify its cluster. They are in no particular order. */
+    public static KeyFile sample(Path directory) {
+        return new KeyFile(directory.resolve("sample"));
+    }
+
     /** Creates the file, which must not exist. */
     public Writer create() throws IOException {
         return new Writer(new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.create(path))));

@@ -49,6 +49,18 @@ record ClusterKeys(Session session, KeyPrefix prefix) {
         new Scan(visitor).run(prefix.range().setKeysOnly(true));
     }
 
+    /** Reads any key, also outside the prefix. Revision 0 is the present. */
+    Optional<KeyValue> get(ByteString key, long revision) {
+        RangeRequest request =
+                RangeRequest.newBuilder().setKey(key).setRevision(revision).build();
+        return session
+                .server()
+                .read(RANGE, request, (response, length) -> RangeResponse.parseFrom(response), session.limit())
+                .getKvsList()
+                .stream()
+                .findFirst();
+    }
+
     /** Searches the history for deletions up to a revision. */
     History history(long end) {
         long compacted = 0;

@@ -26,6 +26,7 @@ final class PastState {
     private final ClusterKeys cluster;
     private final Invocation invocation;
     private final KeyFile file;
+    private final ArchiveOwner owner;
     private final long currentRevision;
     private final @Nullable ArchiveReader archive;
 
@@ -39,6 +40,7 @@ final class PastState {
         this.cluster = cluster;
         this.invocation = invocation;
         this.file = KeyFile.past(directory);
+        this.owner = new ArchiveOwner(cluster, directory);
         this.currentRevision = header.getRevision();
         this.archiveOnly = line.isGiven(Undelete.TIMELINE);
         this.acceptsIncomplete = line.isOn(Undelete.ACCEPT_INCOMPLETE);
@@ -50,7 +52,7 @@ final class PastState {
     /** Like the other two selection methods, returns the selected revision. */
     long atRevision(long revision) throws IOException {
         if (archiveOnly) {
-            return announce(extract("--timeline is set", "--revision=" + revision));
+            return accept(extract("--timeline is set", "--revision=" + revision));
         }
         if (revision > currentRevision) {
             throw new Failure(
@@ -69,7 +71,7 @@ final class PastState {
                 throw failure;
             }
             Files.delete(file.path());
-            return announce(extract("revision " + revision + " has been compacted", "--revision=" + revision));
+            return accept(extract("revision " + revision + " has been compacted", "--revision=" + revision));
         }
         print("Source: revision " + revision + " in the cluster's history");
         return revision;
@@ -89,14 +91,14 @@ final class PastState {
             }
             print("Warning: " + shortfall);
         }
-        return announce(extract);
+        return accept(extract);
     }
 
     long beforeLatestDeletion() throws IOException {
         if (archiveOnly) {
             ArchiveExtract extract = extract("--timeline is set");
             announce(extract.deletions());
-            return announce(extract);
+            return accept(extract);
         }
         History history;
         try (Progress progress = new Progress(invocation)) {
@@ -118,7 +120,7 @@ final class PastState {
                             + " and the history is compacted up to " + compacted + "; specify --at or --revision");
         }
         long revision = announce(extract.deletions().followedBy(recent));
-        return recent.isEmpty() ? announce(extract) : atRevision(revision);
+        return recent.isEmpty() ? accept(extract) : atRevision(revision);
     }
 
     /** @param reason why the cluster's history does not suffice */
@@ -155,7 +157,17 @@ final class PastState {
         return deletions.latest().revision() - 1;
     }
 
-    private long announce(ArchiveExtract extract) {
+    private long accept(ArchiveExtract extract) throws IOException {
+        if (!archiveOnly && !owner.isConfirmed(extract)) {
+            String doubt =
+                    "the archive may be another cluster's, because they have no key in common that can be compared";
+            if (!acceptsIncomplete) {
+                throw new Failure(
+                        Failure.ERROR,
+                        doubt + "; check --archive and --endpoints, or add --" + Undelete.ACCEPT_INCOMPLETE);
+            }
+            print("Warning: " + doubt);
+        }
         print("Source: revision " + extract.revision() + " in the archive" + at(extract.milliseconds()));
         return extract.revision();
     }

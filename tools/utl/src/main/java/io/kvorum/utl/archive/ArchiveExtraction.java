@@ -2,6 +2,7 @@ package io.kvorum.utl.archive;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.mvccpb.KeyValue;
+import io.kvorum.archive.format.ArchiveException;
 import io.kvorum.archive.format.Inventory;
 import io.kvorum.archive.recovery.Replay;
 import io.kvorum.archive.recovery.Selection;
@@ -11,6 +12,7 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.extract.ArchiveExtract;
+import io.kvorum.cli.extract.ArchiveExtract.Sample;
 import io.kvorum.cli.extract.Deletions;
 import io.kvorum.cli.extract.KeyFile;
 import io.kvorum.client.keys.KeyPrefix;
@@ -22,9 +24,13 @@ import io.kvorum.utl.command.Work;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Consumer;
 
 /** {@code archive extract}, which {@code kvorumctl undelete} runs. */
 final class ArchiveExtraction {
@@ -104,7 +110,7 @@ final class ArchiveExtraction {
             if (found.isPresent()) {
                 extract(found.get(), Target.revision(deletions.latest().revision() - 1), endRevision, state);
             } else {
-                new ArchiveExtract(0, 0, endRevision, deletions).writeTo(output);
+                new ArchiveExtract(0, 0, endRevision, deletions, Sample.NONE).writeTo(output);
             }
         });
     }
@@ -116,19 +122,43 @@ final class ArchiveExtraction {
             reached = new Replay(archive.archive(), timeline, state, progress).restore(target);
         }
         try (KeyFile.Writer out = KeyFile.past(output).create()) {
-            write(state.keys().view(), out);
+            visit(state.keys().view(), prefix, out::add);
         }
-        new ArchiveExtract(reached.revision(), reached.wallMilliseconds(), endRevision, deletions).writeTo(output);
+        new ArchiveExtract(reached.revision(), reached.wallMilliseconds(), endRevision, deletions, sample(state))
+                .writeTo(output);
     }
 
-    private void write(ReadView view, KeyFile.Writer out) throws IOException {
+    private Sample sample(ReplicatedState state) throws IOException {
+        try (KeyFile.Writer out = KeyFile.sample(output).create();
+                ReplayProgress progress = new ReplayProgress(archive.invocation())) {
+            Selection latest = Selection.of(archive.selected(), Target.LATEST);
+            new Replay(archive.archive(), latest.timeline(), state, progress).restore(latest.target());
+            ReadView view = state.keys().view();
+            // The user may have permission only for the prefix.
+            for (KeyPrefix range : List.of(prefix, new KeyPrefix(ByteString.EMPTY))) {
+                Queue<KeyValue> newest = new PriorityQueue<>(Comparator.comparingLong(KeyValue::getModRevision));
+                visit(view, range, pair -> {
+                    newest.add(pair);
+                    if (newest.size() > PAGE_KEYS) {
+                        newest.remove();
+                    }
+                });
+                newest.forEach(out::add);
+            }
+            return new Sample(view.revision(), view.compactRevision());
+        } catch (ArchiveException unreadable) {
+            return Sample.NONE; // Later damage does not affect the extracted keys.
+        }
+    }
+
+    private static void visit(ReadView view, KeyPrefix prefix, Consumer<KeyValue> visitor) throws IOException {
         KeyInterval rest = KeyInterval.of(prefix.start(), prefix.end());
         List<ByteString> rows;
         do {
             rows = view.rows(view.first(rest, 0, PAGE_KEYS));
             for (ByteString row : rows) {
                 KeyValue pair = KeyValue.parseFrom(row);
-                out.add(pair);
+                visitor.accept(pair);
                 rest = rest.after(pair.getKey());
             }
         } while (rows.size() == PAGE_KEYS);

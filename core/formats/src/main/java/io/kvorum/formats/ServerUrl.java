@@ -24,19 +24,19 @@ public record ServerUrl(String scheme, boolean hasCredentials, String host, int 
      * @throws IllegalArgumentException with the reason, which does not quote the URL, because it may contain a password
      */
     public static ServerUrl parse(String text) {
-        URI uri = syntax(text);
-        String scheme = Objects.requireNonNullElse(uri.getScheme(), "").toLowerCase(Locale.ROOT);
+        String scheme = text.substring(0, Math.max(0, text.indexOf(':'))).toLowerCase(Locale.ROOT);
         if (isUnix(scheme)) {
             // As in etcd, what would be the host is the beginning of the path.
             String rest = text.substring(scheme.length() + 1);
             return new ServerUrl(scheme, false, "", NO_PORT, rest.startsWith("//") ? rest.substring(2) : rest);
         }
+        URI uri = syntax(text);
         String authority = Objects.requireNonNullElse(uri.getRawAuthority(), "");
         String address = authority.substring(authority.lastIndexOf('@') + 1);
         int colon = address.lastIndexOf(':');
         boolean hasPort = colon > address.lastIndexOf(']');
         return new ServerUrl(
-                scheme,
+                uri.isAbsolute() ? scheme : "",
                 authority.contains("@"),
                 hasPort ? address.substring(0, colon) : address,
                 hasPort ? port(address.substring(colon + 1)) : NO_PORT,
@@ -46,31 +46,44 @@ public record ServerUrl(String scheme, boolean hasCredentials, String host, int 
     /**
      * Parses a URL that a member listens on or advertises: {@code http[s]://[host]:port}, or {@code unix[s]:} with a path.
      *
-     * @throws IllegalArgumentException with etcd's message, which quotes the URL
+     * @throws IllegalArgumentException with etcd's message, which quotes the URL without its password
      */
     public static ServerUrl ofMember(String text) {
+        String shown = withoutPassword(text);
         ServerUrl url;
         try {
+            syntax(text); // also for a Unix domain socket
             url = parse(text);
         } catch (InvalidPort invalid) {
-            throw new IllegalArgumentException(
-                    "parse \"" + text + "\": invalid port \":" + invalid.port + "\" after host", invalid);
+            String port = shown.equals(text) ? " \":" + invalid.port + "\"" : "";
+            throw new IllegalArgumentException("parse \"" + shown + "\": invalid port" + port + " after host", invalid);
         } catch (IllegalArgumentException malformed) {
-            throw new IllegalArgumentException("parse \"" + text + "\": " + malformed.getMessage(), malformed);
+            throw new IllegalArgumentException("parse \"" + shown + "\": " + malformed.getMessage(), malformed);
         }
         if (url.isUnix()) {
             return url;
         }
         if (!url.isHttp()) {
-            throw new IllegalArgumentException("URL scheme must be http, https, unix, or unixs: " + text);
+            throw new IllegalArgumentException("URL scheme must be http, https, unix, or unixs: " + shown);
         }
         if (url.port == NO_PORT || !url.isAddressValid()) {
-            throw new IllegalArgumentException("URL address does not have the form \"host:port\": " + text);
+            throw new IllegalArgumentException("URL address does not have the form \"host:port\": " + shown);
         }
         if (!url.path.isEmpty()) {
-            throw new IllegalArgumentException("URL must not contain a path: " + text);
+            throw new IllegalArgumentException("URL must not contain a path: " + shown);
         }
         return url;
+    }
+
+    /** Checks a URL as {@link #ofMember} does, and returns it with its scheme in lower case. */
+    public static String normalise(String text) {
+        String scheme = ofMember(text).scheme;
+        return scheme + text.substring(scheme.length());
+    }
+
+    /** A rejected URL may not parse, so this hides everything from the colon after the user name to the last {@code @}. */
+    public static String withoutPassword(String text) {
+        return text.replaceFirst("(//[^/:]*:).*@", "$1******@");
     }
 
     private static URI syntax(String text) {

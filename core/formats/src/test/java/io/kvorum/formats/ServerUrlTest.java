@@ -48,4 +48,19 @@ final class ServerUrlTest {
                 .isThrownBy(() -> ServerUrl.parse("https://ann:hunter/2@host"))
                 .withMessageNotContaining("hunter");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://ann:hunter/2@host:1",
+        "http://ann:2/hunter@host:1",
+        "ftp://ann:hunter@host:1",
+        "http://ann:hunter@host",
+        "http://ann:hunter 2@host:1"
+    })
+    void anInvalidMemberUrlIsQuotedWithoutItsPassword(String text) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ServerUrl.ofMember(text))
+                .withMessageContaining("//ann:******@host")
+                .withMessageNotContaining("hunter");
+    }
 }

@@ -3,6 +3,8 @@ package io.kvorum.spi.client;
 import io.kvorum.spi.config.ConfigKey;
 import java.net.URI;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,10 +25,10 @@ public record ListenUrls(String scheme, List<URI> urls) {
     }
 
     private static boolean isValid(String scheme, URI url) {
-        String address = "://" + url.getHost() + ":" + url.getPort();
-        return url.getHost() != null
-                && url.getPort() <= 65_535
-                && List.of(scheme + address, scheme + "s" + address).contains(url.toString());
+        // URI.getHost finds no host in a name with an underscore, and the SPI cannot depend on the server's URL parser.
+        Matcher parts = Pattern.compile(Pattern.quote(scheme) + "s?://(?:[\\w.-]+|\\[[^]]+]):(0|[1-9]\\d{0,4})")
+                .matcher(url.toString());
+        return parts.matches() && Integer.parseInt(parts.group(1)) <= 65_535;
     }
 
     /** Declares a setting with comma-separated URLs. Its default is the given port on the loopback address, without TLS. */

@@ -27,4 +27,16 @@ final class EndpointTest {
         assertThatThrownBy(() -> Endpoint.of("ftp://etcd.local", false))
                 .hasMessageContaining("\"ftp://etcd.local\" is not a valid endpoint");
     }
+
+    @ParameterizedTest
+    @CsvSource({"unix:///my files/100%, /my files/100%, false", "UNIXS://[a]:1, [a]:1, true"})
+    void aSocketPathIsTakenLiterally(String text, String path, boolean secure) {
+        assertThat(Endpoint.of(text, false)).isEqualTo(new Endpoint(text, "localhost", path, -1, secure));
+    }
+
+    @Test
+    void anErrorDoesNotRevealAPassword() {
+        assertThatThrownBy(() -> Endpoint.of("http://ann:hunter/2@host:1", false))
+                .hasMessageNotContaining("hunter");
+    }
 }

@@ -10,7 +10,7 @@ public final class PeerUrls {
     private PeerUrls() {}
 
     /**
-     * Trims and sorts.
+     * Trims, converts the schemes to lower case, and sorts.
      *
      * @throws KvorumException if there is none, or one is not of the form {@code http[s]://host:port} or
      *     {@code unix[s]://...}
@@ -19,7 +19,10 @@ public final class PeerUrls {
         if (given.isEmpty() || !given.stream().allMatch(url -> isWellFormed(url.trim()))) {
             throw new KvorumException(ErrorCode.MEMBER_BAD_URLS);
         }
-        return given.stream().map(String::trim).sorted().toList();
+        return given.stream()
+                .map(url -> ServerUrl.normalise(url.trim()))
+                .sorted()
+                .toList();
     }
 
     private static boolean isWellFormed(String url) {

@@ -1,5 +1,7 @@
 package io.kvorum.server.config;
 
+import static io.kvorum.formats.ServerUrl.withoutPassword;
+
 import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.config.Configuration.EffectiveSetting;
 import io.kvorum.server.config.setting.ClusterSettings;
@@ -178,11 +180,6 @@ final class ConfigurationReader {
                 findings.refuse(
                         "invalid value \"" + shown + "\" for " + value.origin().place() + ": " + cause);
         }
-    }
-
-    /** A rejected URL may not parse, so this hides everything from the colon after the user name to the last {@code @}. */
-    private static String withoutPassword(String text) {
-        return text.replaceFirst("(//[^/:]*:).*@", "$1******@");
     }
 
     private static <T> String defaultText(ConfigKey<T> key) {

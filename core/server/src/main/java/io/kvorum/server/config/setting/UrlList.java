@@ -38,9 +38,7 @@ public record UrlList(List<String> urls) {
      * @throws IllegalArgumentException in etcd's words, if it has another form
      */
     public static String url(String text) {
-        String url = text.strip();
-        String scheme = ServerUrl.ofMember(url).scheme();
-        return scheme + url.substring(scheme.length());
+        return ServerUrl.normalise(text.strip());
     }
 
     /** The host of a URL; empty if it names none, as in {@code http://:2379}. */
@@ -49,12 +47,12 @@ public record UrlList(List<String> urls) {
     }
 
     public static boolean isUnix(String url) {
-        return url.startsWith("unix:") || url.startsWith("unixs:");
+        return ServerUrl.parse(url).isUnix();
     }
 
     /** Whether TLS is spoken there. */
     public static boolean isSecure(String url) {
-        return url.startsWith("https:") || url.startsWith("unixs:");
+        return ServerUrl.parse(url).isSecure();
     }
 
     public boolean isEmpty() {

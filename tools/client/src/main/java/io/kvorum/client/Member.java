@@ -42,6 +42,9 @@ final class Member {
     /** The connections that have not ended yet. One that accepts no new calls may still have calls in progress. */
     private final List<Http2Connection> connections = new CopyOnWriteArrayList<>();
 
+    /** The connector threads that may still be alive. */
+    private final List<Thread> connectors = new CopyOnWriteArrayList<>();
+
     private volatile Duration pingInterval;
 
     // Guarded by this
@@ -102,6 +105,8 @@ final class Member {
                 attempt = new Connector(connectFailures == 0 ? 0 : RECONNECT_PAUSE);
                 attempt.start();
                 connector = attempt;
+                connectors.removeIf(earlier -> !earlier.isAlive());
+                connectors.add(attempt);
             }
         }
         try {
@@ -135,16 +140,18 @@ final class Member {
 
         @Override
         public void run() {
+            Dial dial = new Dial(endpoint, tls);
             try {
                 TimeUnit.NANOSECONDS.sleep(delay);
-                Http2Connection made =
-                        new Dial(endpoint, tls).connect(endpoint.addresses(), Deadline.in(connectTimeout()));
+                Http2Connection made = dial.connect(endpoint.addresses(), Deadline.in(connectTimeout()));
                 adopt(made);
                 result.complete(made);
             } catch (Throwable failure) {
                 connectFailed(failure);
                 result.completeExceptionally(failure);
             }
+            Thread.interrupted(); // meant for the attempt, which has ended
+            dial.join();
         }
     }
 
@@ -166,6 +173,7 @@ final class Member {
         warned.clear();
         if (closeReason != null) {
             made.close(closeReason);
+            made.join();
         }
     }
 
@@ -209,6 +217,13 @@ final class Member {
         for (Http2Connection present : connections) {
             present.close(reason);
             present.join();
+        }
+    }
+
+    /** Waits for the connector threads after {@link #close}: at most a second for each, as a name lookup cannot be interrupted. */
+    void join() throws InterruptedException {
+        for (Thread thread : connectors) {
+            thread.join(1_000);
         }
     }
 }

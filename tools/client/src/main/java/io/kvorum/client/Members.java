@@ -173,6 +173,9 @@ final class Members {
     /** Waits for the client's threads after {@link #disconnect}: at most a second for each, as application code may block them. */
     void join() {
         try {
+            for (Member member : all) {
+                member.join();
+            }
             for (Thread thread : threads) {
                 if (thread != Thread.currentThread()) {
                     thread.join(1_000);

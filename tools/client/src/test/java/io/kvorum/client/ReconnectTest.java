@@ -9,15 +9,16 @@ import io.kvorum.client.http2.Dial;
 import io.kvorum.client.http2.Endpoint;
 import io.kvorum.client.http2.FakeMember;
 import io.kvorum.client.http2.Http2Connection;
-import io.kvorum.client.http2.Http2Stream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 final class ReconnectTest {
@@ -34,16 +35,26 @@ final class ReconnectTest {
         }
     }
 
-    @Test
-    void aComplaintAboutPingsIsRecognised() throws Exception {
-        try (FakeMember member = new FakeMember().on("B", call -> call.leave(0, "too_many_pings"));
-                Http2Connection connection = dial(member);
-                Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER)) {
-            assertThat(connection.pingedTooOften()).isFalse();
-            stream.send(new byte[0], true, Deadline.NEVER);
+    @RepeatedTest(10)
+    void closingWaitsForAConnectionAttempt() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            String endpoint = "127.0.0.1:" + silent.getLocalPort();
+            EtcdClient client =
+                    EtcdClient.to(List.of(endpoint)).connectTimeout(LIMIT).build();
+            Thread.currentThread().interrupt(); // ends the call, but not the attempt
+            assertThatThrownBy(() -> client.get("key")).hasMessageContaining("context canceled");
+            assertThat(Thread.interrupted()).isTrue();
+            silent.setSoTimeout((int) LIMIT.toMillis());
+            try (Socket accepted = silent.accept()) {
+                List<Thread> threads = Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().endsWith(endpoint))
+                        .toList();
+                Stream<Thread> alive = threads.stream().filter(Thread::isAlive);
+                client.close();
 
-            assertThatThrownBy(() -> stream.next(Deadline.in(LIMIT), 1)).hasMessageContaining("too_many_pings");
-            assertThat(connection.pingedTooOften()).isTrue();
+                assertThat(alive.toList()).isEmpty();
+                assertThat(threads).hasSize(2);
+            }
         }
     }
 

@@ -17,6 +17,9 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +27,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Callers write on their own threads, so an interrupt must not close it. The JDK closes a blocking channel if any thread that uses it is
  * interrupted, and a plain socket if a virtual thread is. This one therefore uses a non-blocking channel.
+ *
+ * <p>Writes never block, because a caller could not abandon half a frame or TLS record at its deadline. Bytes that the kernel does not take
+ * go to a backlog, which the reading thread sends. Callers wait while the socket {@link #isCongested}.
  */
 public final class ChannelSocket extends Socket {
+    /** Only control frames are added to a backlog, so a server that causes more is faulty. */
+    private static final int BACKLOG_BYTES_MAX = 4 << 20;
+
     private final SocketAddress remote;
     private final SocketChannel channel;
 
-    // Guarded by this. Each is opened when it is first needed, which is rare for writes.
-    private @Nullable Selector readable;
-    private @Nullable Selector writable;
+    // Guarded by this
+    private @Nullable Selector selector;
+    private final Queue<ByteBuffer> backlog = new ArrayDeque<>();
+    private long lastProgressAt;
+
+    private final AtomicInteger backlogBytes = new AtomicInteger();
+    private volatile @Nullable Runnable onDrained;
 
     /** Does not {@linkplain #connect() connect} yet. */
     public ChannelSocket(SocketAddress remote) throws IOException {
@@ -63,12 +76,14 @@ public final class ChannelSocket extends Socket {
             @Override
             public int read(byte[] target, int from, int length) throws IOException {
                 ByteBuffer buffer = ByteBuffer.wrap(target, from, length);
-                int count = channel.read(buffer);
-                while (count == 0 && length > 0) {
-                    await(SelectionKey.OP_READ);
-                    count = channel.read(buffer);
+                while (true) {
+                    drain();
+                    int count = channel.read(buffer);
+                    if (count != 0 || length == 0) {
+                        return count;
+                    }
+                    await();
                 }
-                return count;
             }
         };
     }
@@ -83,22 +98,70 @@ public final class ChannelSocket extends Socket {
 
             @Override
             public void write(byte[] source, int from, int length) throws IOException {
-                ByteBuffer rest = ByteBuffer.wrap(source, from, length);
-                while (rest.hasRemaining()) {
-                    if (channel.write(rest) == 0) {
-                        await(SelectionKey.OP_WRITE);
-                    }
-                }
+                send(ByteBuffer.wrap(source, from, length));
             }
         };
     }
 
-    private void await(int operation) throws IOException {
+    private synchronized void send(ByteBuffer bytes) throws IOException {
+        if (backlog.isEmpty()) {
+            channel.write(bytes);
+            lastProgressAt = System.nanoTime();
+        }
+        if (bytes.hasRemaining()) {
+            if (backlogBytes.addAndGet(bytes.remaining()) > BACKLOG_BYTES_MAX) {
+                throw new IOException("the server does not read from the connection");
+            }
+            backlog.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
+            if (selector != null && !isClosed()) {
+                selector.wakeup();
+            }
+        }
+    }
+
+    private void drain() throws IOException {
+        Runnable listener = onDrained;
+        if (isCongested() && sendBacklog() && listener != null) {
+            listener.run();
+        }
+    }
+
+    /** Returns whether all of it was sent. */
+    private synchronized boolean sendBacklog() throws IOException {
+        while (!backlog.isEmpty()) {
+            int count = channel.write(backlog.element());
+            if (count == 0) {
+                return false;
+            }
+            backlogBytes.addAndGet(-count);
+            lastProgressAt = System.nanoTime();
+            if (!backlog.element().hasRemaining()) {
+                backlog.remove();
+            }
+        }
+        return true;
+    }
+
+    boolean isCongested() {
+        return backlogBytes.get() > 0;
+    }
+
+    /** The listener runs on the reading thread whenever a congestion ends. */
+    void onDrained(Runnable listener) {
+        onDrained = listener;
+    }
+
+    /** Whether the backlog has not moved for longer than this, which suggests that the server is not reading. */
+    synchronized boolean stuckFor(long nanos) {
+        return isCongested() && System.nanoTime() - lastProgressAt > nanos;
+    }
+
+    private void await() throws IOException {
         boolean interrupted = Thread.interrupted(); // select would return at once
         try {
-            Selector selector = selector(operation);
-            selector.select();
-            selector.selectedKeys().clear();
+            Selector ready = selector();
+            ready.select();
+            ready.selectedKeys().clear();
         } catch (ClosedSelectorException | CancelledKeyException closed) {
             throw new SocketException("Socket closed");
         } finally {
@@ -108,20 +171,14 @@ public final class ChannelSocket extends Socket {
         }
     }
 
-    private synchronized Selector selector(int operation) throws IOException {
+    private synchronized Selector selector() throws IOException {
         if (isClosed()) {
             throw new ClosedSelectorException();
         }
-        Selector selector = operation == SelectionKey.OP_READ ? readable : writable;
         if (selector == null) {
             selector = Selector.open();
-            if (operation == SelectionKey.OP_READ) {
-                readable = selector;
-            } else {
-                writable = selector;
-            }
-            channel.register(selector, operation);
         }
+        channel.register(selector, SelectionKey.OP_READ | (isCongested() ? SelectionKey.OP_WRITE : 0));
         return selector;
     }
 
@@ -167,8 +224,7 @@ public final class ChannelSocket extends Socket {
 
     @Override
     public synchronized void close() throws IOException {
-        try (Selector reads = readable;
-                Selector writes = writable) {
+        try (Selector unused = selector) {
             channel.close();
         }
     }

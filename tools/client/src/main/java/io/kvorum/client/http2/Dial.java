@@ -21,6 +21,7 @@ public final class Dial {
 
     private final Endpoint endpoint;
     private final Tls tls;
+    private final List<Thread> attempts = new ArrayList<>();
 
     // Guarded by this
     private final List<ChannelSocket> pending = new ArrayList<>();
@@ -45,7 +46,9 @@ public final class Dial {
             for (int i = 0; i < addresses.size() && winner == null && !deadline.passed(); i++) {
                 ChannelSocket socket = new ChannelSocket(addresses.get(i));
                 pending.add(socket);
-                new Attempt(socket).start();
+                Attempt attempt = new Attempt(socket);
+                attempts.add(attempt);
+                attempt.start();
                 await(failures + 1, deadline.share(addresses.size() - i - 1).orIn(ATTEMPT_DELAY));
             }
             await(addresses.size(), deadline);
@@ -64,6 +67,17 @@ public final class Dial {
             for (ChannelSocket socket : pending) {
                 discard(socket);
             }
+        }
+    }
+
+    /** Waits for the threads of all attempts. Call it after {@link #connect}, on the same thread. */
+    public void join() {
+        try {
+            for (Thread attempt : attempts) {
+                attempt.join();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

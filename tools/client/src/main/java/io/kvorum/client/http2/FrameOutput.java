@@ -24,9 +24,6 @@ final class FrameOutput {
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<ControlFrame> waiting = new ArrayDeque<>();
 
-    /** The {@link System#nanoTime} at which the current write began; 0 if there is none. */
-    private volatile long since;
-
     /** @param onWrite runs under the output lock just before this frame is written, so that no other frame is written in between */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record ControlFrame(byte[] bytes, @Nullable Runnable onWrite) {}
@@ -51,11 +48,9 @@ final class FrameOutput {
     /** Acquires the output lock; no other thread writes until {@link #end}. */
     void begin() {
         lock.lock();
-        since = System.nanoTime() | 1;
     }
 
     void end() throws IOException {
-        since = 0;
         lock.unlock();
         writeWaiting();
     }
@@ -109,7 +104,6 @@ final class FrameOutput {
     private void writeWaiting() throws IOException {
         while (anythingWaits() && lock.tryLock()) {
             try {
-                since = System.nanoTime() | 1;
                 for (ControlFrame frame = take(); frame != null; frame = take()) {
                     if (frame.onWrite() != null) {
                         frame.onWrite().run();
@@ -118,7 +112,6 @@ final class FrameOutput {
                 }
                 out.flush();
             } finally {
-                since = 0;
                 lock.unlock();
             }
         }
@@ -134,11 +127,5 @@ final class FrameOutput {
         synchronized (waiting) {
             return waiting.poll();
         }
-    }
-
-    /** Whether the current write has been blocked for longer than this, which suggests that the server is not reading. */
-    boolean stuckFor(long nanos) {
-        long began = since;
-        return began != 0 && System.nanoTime() - began > nanos;
     }
 }

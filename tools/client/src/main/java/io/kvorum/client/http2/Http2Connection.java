@@ -2,7 +2,6 @@ package io.kvorum.client.http2;
 
 import io.kvorum.formats.Frames;
 import java.io.BufferedInputStream;
-import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -19,7 +18,7 @@ public final class Http2Connection implements AutoCloseable {
     private static final int WINDOW_INCREMENT = Integer.MAX_VALUE - Frames.DEFAULT_WINDOW;
 
     private final Socket socket;
-    private final Closeable wire;
+    private final ChannelSocket wire;
     private final String name;
     private final String authority;
     private final boolean secure;
@@ -41,14 +40,20 @@ public final class Http2Connection implements AutoCloseable {
      * @param wire the same socket, or the one underneath TLS
      * @param name for messages
      */
-    public Http2Connection(Socket socket, Closeable wire, String name, String authority, boolean secure)
+    public Http2Connection(Socket socket, ChannelSocket wire, String name, String authority, boolean secure)
             throws IOException {
         this.socket = socket;
         this.wire = wire;
         this.name = name;
         this.authority = authority;
         this.secure = secure;
-        this.streams = new StreamTable(name);
+        this.streams = new StreamTable(name, wire);
+        wire.onDrained(new Runnable() {
+            @Override
+            public void run() {
+                streams.drained();
+            }
+        });
         out = new FrameOutput(socket.getOutputStream());
         // Disables the HPACK dynamic table and server push, and sets the initial stream window.
         byte[] settings = {
@@ -273,7 +278,7 @@ public final class Http2Connection implements AutoCloseable {
         long now = System.nanoTime();
         boolean waiting = !streams.idle();
         boolean unanswered = lastPingAt != 0 && lastReadAt - lastPingAt < 0;
-        if (unanswered && now - lastPingAt > pingTimeout.toNanos() || out.stuckFor(pingTimeout.toNanos())) {
+        if ((unanswered && now - lastPingAt > pingTimeout.toNanos()) || wire.stuckFor(pingTimeout.toNanos())) {
             fail(name + " did not respond to a keepalive ping", null);
         } else if (waiting && !interval.isZero() && !unanswered && now - lastReadAt > interval.toNanos()) {
             lastPingAt = now;
@@ -291,12 +296,8 @@ public final class Http2Connection implements AutoCloseable {
     }
 
     private void closeSocket() {
-        try {
-            if (out.stuckFor(0)) {
-                wire.close(); // TLS would wait for the blocked write before it sends close_notify
-            } else {
-                socket.close();
-            }
+        try (wire) {
+            socket.close();
         } catch (IOException closed) {
             // The connection is being discarded anyway.
         }

@@ -26,6 +26,7 @@ final class StreamTable {
     /** The server's name, for messages. */
     final String name;
 
+    private final ChannelSocket wire;
     private final Condition slotFreed = lock.newCondition();
     private final NavigableMap<Integer, Http2Stream> streams = new TreeMap<>();
 
@@ -46,11 +47,12 @@ final class StreamTable {
     private boolean draining;
 
     /** @param name of the server, for messages */
-    StreamTable(String name) {
+    StreamTable(String name, ChannelSocket wire) {
         this.name = name;
+        this.wire = wire;
     }
 
-    /** Creates a stream; null if the server's limit of concurrent streams is reached. */
+    /** Creates a stream; null if the server's limit of concurrent streams is reached, or the socket is congested. */
     @Nullable
     Http2Stream register(Http2Connection connection, Deadline deadline) {
         lock.lock();
@@ -58,7 +60,7 @@ final class StreamTable {
             if (draining) {
                 throw EtcdException.unreached(name + " is closing the connection", null);
             }
-            if (streams.size() >= streamsMax) {
+            if (isFull()) {
                 return null;
             }
             lastId += 2;
@@ -73,13 +75,33 @@ final class StreamTable {
         }
     }
 
-    /** Waits until the number of streams is below the server's limit. */
+    /** Waits until {@link #register} may succeed. */
     void awaitPlace(Deadline deadline) {
         lock.lock();
         try {
-            while (streams.size() >= streamsMax && !draining) {
+            while (isFull() && !draining) {
                 deadline.await(slotFreed);
             }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isFull() {
+        return streams.size() >= streamsMax || wire.isCongested();
+    }
+
+    /** A congested socket counts as an exhausted window, so that callers wait where a deadline or a cancellation reaches them. */
+    private long sharedWindow() {
+        return wire.isCongested() ? 0 : connectionWindow;
+    }
+
+    /** Wakes the callers that wait for a congested socket. */
+    void drained() {
+        lock.lock();
+        try {
+            slotFreed.signalAll();
+            wakeNextSender();
         } finally {
             lock.unlock();
         }
@@ -94,7 +116,7 @@ final class StreamTable {
         boolean ready = false;
         lock.lock();
         try {
-            while (!stream.isFinished() && Math.min(connectionWindow, window(stream)) <= 0) {
+            while (!stream.isFinished() && Math.min(sharedWindow(), window(stream)) <= 0) {
                 wakeNextSender();
                 Set<Http2Stream> queue = window(stream) <= 0 ? waitingForStream : waitingForConnection;
                 queue.add(stream);
@@ -116,7 +138,7 @@ final class StreamTable {
 
     /** Senders are woken one at a time; each passes the turn on while some of the connection's window is left. */
     private void wakeNextSender() {
-        if (connectionWindow > 0 && !waitingForConnection.isEmpty()) {
+        if (sharedWindow() > 0 && !waitingForConnection.isEmpty()) {
             waitingForConnection.iterator().next().writable.signalAll();
         }
     }
@@ -125,7 +147,7 @@ final class StreamTable {
     int claim(Http2Stream stream, int wanted, boolean last) {
         lock.lock();
         try {
-            long allowed = stream.isFinished() ? 0 : Math.max(0, Math.min(connectionWindow, window(stream)));
+            long allowed = stream.isFinished() ? 0 : Math.max(0, Math.min(sharedWindow(), window(stream)));
             int count = (int) Math.min(Math.min(wanted, Frames.DEFAULT_FRAME), allowed);
             connectionWindow -= count;
             stream.windowChange -= count;

@@ -17,9 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ServerSocketFactory;
 
 /** A server that speaks gRPC by hand, so that it can fail at each moment as real ones do. */
 public final class FakeMember implements AutoCloseable {
@@ -32,12 +34,20 @@ public final class FakeMember implements AutoCloseable {
     }
 
     public final List<Call> calls = new CopyOnWriteArrayList<>();
+
+    /** Runs when a call begins, before the member sends any frame for it. */
+    public volatile Runnable onHeaders = () -> {};
+
     private final Map<String, Method> methods = new ConcurrentHashMap<>();
     private final ServerSocket server;
     private final ConcurrentLinkedQueue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
     public FakeMember() throws IOException {
-        server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        this(ServerSocketFactory.getDefault());
+    }
+
+    public FakeMember(ServerSocketFactory factory) throws IOException {
+        server = factory.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread thread = new Thread(this::accept, "fake member");
         thread.setDaemon(true);
         thread.start();
@@ -135,12 +145,15 @@ public final class FakeMember implements AutoCloseable {
             byte[] payload = in.readNBytes(length);
             if (type == Frames.HEADERS) {
                 open.put(stream, new Call(this, stream, HeaderBlock.read(payload)));
+                onHeaders.run();
             } else if (type == Frames.DATA) {
                 frame(Frames.WINDOW_UPDATE, 0, 0, Frames.bytes(Math.max(1, length)));
                 frame(Frames.WINDOW_UPDATE, 0, stream, Frames.bytes(Math.max(1, length)));
                 Objects.requireNonNull(open.get(stream)).data(payload);
             } else if (type == Frames.WINDOW_UPDATE && stream != 0 && open.containsKey(stream)) {
                 open.get(stream).opened(Frames.number(payload, 0));
+            } else if (type == Frames.RESET) {
+                Objects.requireNonNull(open.get(stream)).reset.complete(Frames.number(payload, 0));
             } else if (type == Frames.PING && (flags & Frames.ACK) == 0) {
                 frame(Frames.PING, Frames.ACK, 0, payload);
             }
@@ -160,6 +173,10 @@ public final class FakeMember implements AutoCloseable {
     public final class Call {
         public final String name;
         public final Map<String, String> headers;
+
+        /** Completes with the error code of the client's RST_STREAM. */
+        public final CompletableFuture<Integer> reset = new CompletableFuture<>();
+
         private final Connection connection;
         private final int stream;
         private final ByteArrayOutputStream received = new ByteArrayOutputStream();
@@ -281,6 +298,12 @@ public final class FakeMember implements AutoCloseable {
             payload.writeBytes(Frames.bytes(0));
             payload.writeBytes(debugData.getBytes(StandardCharsets.US_ASCII));
             connection.frame(Frames.GO_AWAY, 0, 0, payload.toByteArray());
+        }
+
+        /** Lets the client send more on this call than the sockets can buffer. */
+        public void openWindows() throws IOException {
+            connection.frame(Frames.WINDOW_UPDATE, 0, 0, Frames.bytes(1 << 30));
+            connection.frame(Frames.WINDOW_UPDATE, 0, stream, Frames.bytes(1 << 30));
         }
 
         /** As a member does that dies. */

@@ -34,6 +34,7 @@ class FlowControlTest {
 
     private final List<Thread> senders = new ArrayList<>();
     private Socket server;
+    private ChannelSocket client;
     private DataInputStream in;
     private Http2Connection connection;
 
@@ -41,8 +42,8 @@ class FlowControlTest {
     @BeforeEach
     void connect() throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.getLocalPort());
-            client.setTcpNoDelay(true);
+            client = new ChannelSocket(listener.getLocalSocketAddress());
+            client.connect();
             server = listener.accept();
             server.setTcpNoDelay(true);
             server.setSoTimeout(50_000);
@@ -172,7 +173,7 @@ class FlowControlTest {
     @ParameterizedTest
     @CsvSource({"-PT1S, 8, DEADLINE_EXCEEDED", "PT1H, 8, UNAVAILABLE", "-PT1S, 2, UNAVAILABLE"})
     void aCallThatTheServerCancelsAtItsDeadlineHasTimedOut(Duration left, int errorCode, StatusCode expected) {
-        StreamTable streams = new StreamTable("server");
+        StreamTable streams = new StreamTable("server", client);
         Deadline deadline = Deadline.in(left);
         Http2Stream stream = Objects.requireNonNull(streams.register(connection, deadline));
         streams.claim(stream, 1, true);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.e2e.GrpcClient;
 import io.kvorum.testing.Await;
+import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -14,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,6 +151,31 @@ final class LauncherIT {
     void onlyJava25IsToldToIgnoreTheMethodProfilesInItsCache() {
         assertThat(flags(ServerProcess.in(directory)).contains("-XX:-AOTReplayTraining"))
                 .isEqualTo(Runtime.version().feature() == JAVA_WITH_AOT_CACHE);
+    }
+
+    /** The script poses as a later Java: it passes the options to this one, with the diagnostic option renamed to an unknown one. */
+    @Test
+    void prepareDisablesAdapterCachingAndWorksOnAJavaWithoutThatOption() throws IOException {
+        PackagedServer.copyLauncherTo(directory);
+        Path java = Files.writeString(directory.resolve("bin/java"), """
+            #!/bin/sh
+            [ "$1" != -Xinternalversion ] || exec echo 'OpenJDK JRE (99+1)'
+            printf '%%s\\n' "$@" >arguments
+            touch "$(sed -n 's/^-XX:AOTCacheOutput=//p' arguments)"
+            exec '%s/bin/java' $(sed -n 's/AOTAdapterCaching/Removed/; /^-XX:[+-]/p' arguments) -version
+            """.formatted(JAVA_HOME));
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+
+        try (ChildProcess prepare = ChildProcess.start(
+                List.of(directory + "/bin/kvorum", "prepare"),
+                directory,
+                directory.resolve("log"),
+                Map.of("JAVA_HOME", directory.toString()))) {
+            assertThat(prepare.endsWithin(PREPARATION_LIMIT)).isTrue();
+            assertThat(directory.resolve("lib/prepared")).as(prepare::log).isDirectoryContaining("glob:**.cache");
+        }
+        assertThat(Files.readAllLines(directory.resolve("arguments")))
+                .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
     }
 
     /** The JVM's flags, from a JVM that exits before it starts a member. */

@@ -59,13 +59,16 @@ public final class Kvorum implements AutoCloseable {
         this.client = new MemberClient(node.clientAddresses(), clientOptions);
         this.temporaryDirectory = temporaryDirectory;
         node.halted().thenAccept(stop -> {
-            if (closed) {
-                return; // a failure while closing is no halt
+            if (!closed) { // a failure while closing is no halt
+                reportHalt(stop.failure());
             }
-            String reason = "the embedded member has stopped: " + stop.failure().getMessage();
-            client.fail(reason);
-            stopped.completeExceptionally(new ComponentException(reason, stop.failure()));
         });
+    }
+
+    private void reportHalt(Throwable failure) {
+        String reason = "the embedded member has stopped: " + failure.getMessage();
+        client.fail(reason);
+        stopped.completeExceptionally(new ComponentException(reason, failure));
     }
 
     /**
@@ -125,7 +128,15 @@ public final class Kvorum implements AutoCloseable {
      * each call returns when the server has come to its end.
      */
     @Override
-    public synchronized void close() {
+    public void close() {
+        if (!closed) {
+            // The application may have seen a call fail before the node has finished halting.
+            node.haltReason().ifPresent(this::reportHalt);
+        }
+        stop();
+    }
+
+    private synchronized void stop() {
         if (!closed) {
             closed = true;
             try {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kvorum.api.etcdserverpb.AuthEnableRequest;
 import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.kvorum.api.etcdserverpb.WatchResponse;
+import io.kvorum.client.Conversation;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
 import io.kvorum.client.recipe.DistributedLock;
@@ -102,5 +104,22 @@ final class MemberClientTest {
             assertThatThrownBy(() -> server.client().get("key"))
                     .hasMessageContaining("the embedded member has stopped");
         }
+    }
+
+    @Test
+    void aHaltIsReportedIfTheApplicationClosesAsSoonAsACallFails(@TempDir Path directory) throws Exception {
+        Kvorum server = Kvorum.embedded()
+                .dataDirectory(directory.resolve("data"))
+                .port(0)
+                .start();
+        try (server) {
+            Conversation<WatchResponse> call =
+                    server.client().methods().converse("etcdserverpb.Watch/Watch", WatchResponse.parser());
+            CompletableFuture<?> response = CompletableFuture.supplyAsync(call::next);
+            Files.move(directory.resolve("data"), directory.resolve("moved"));
+            assertThat(response).failsWithin(Duration.ofMinutes(1));
+        }
+        assertThatThrownBy(() -> server.stopped().getNow(null))
+                .hasMessageContaining(directory.resolve("data").toString());
     }
 }

@@ -2,17 +2,29 @@ package io.kvorum.docs;
 
 import java.lang.ref.WeakReference;
 import java.lang.reflect.InvocationTargetException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Deploys {@code kvorum-isolated} twice, as a servlet container does. It has only the JDK on its class path. */
+/** Deploys {@code kvorum-isolated} repeatedly, as a servlet container does. It has only the JDK on its class path. */
 final class Redeployment {
+    private enum Ending {
+        CLOSE,
+        FAILED_START,
+        HALT
+    }
+
     private Redeployment() {}
 
     /** Takes the jars of the application as arguments. */
@@ -21,17 +33,18 @@ final class Redeployment {
         for (int i = 0; i < jars.length; i++) {
             urls[i] = Path.of(jars[i]).toUri().toURL();
         }
-        WeakReference<ClassLoader> first = deploy(urls, false);
+        WeakReference<ClassLoader> first = deploy(urls, Ending.CLOSE);
+        WeakReference<ClassLoader> failed = deploy(urls, Ending.FAILED_START);
         // A cache of method handles in Java 17 keeps the latest loader.
-        deploy(urls, true);
-        for (int i = 0; i < 100 && first.get() != null; i++) {
+        deploy(urls, Ending.HALT);
+        for (int i = 0; i < 100 && (first.get() != null || failed.get() != null); i++) {
             System.gc();
             LockSupport.parkNanos(300_000_000);
         }
-        System.out.println("collected: " + (first.get() == null));
+        System.out.println("collected: " + (first.get() == null && failed.get() == null));
     }
 
-    private static WeakReference<ClassLoader> deploy(URL[] jars, boolean halts) throws Exception {
+    private static WeakReference<ClassLoader> deploy(URL[] jars, Ending ending) throws Exception {
         Path data = Files.createTempDirectory(Path.of(""), "data");
         try (URLClassLoader application = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader())) {
             Thread.currentThread().setContextClassLoader(application);
@@ -41,9 +54,13 @@ final class Redeployment {
                     .invoke(null);
             builder.getClass().getMethod("dataDirectory", Path.class).invoke(builder, data);
             builder.getClass().getMethod("port", int.class).invoke(builder, 0);
+            if (ending == Ending.FAILED_START) {
+                interruptStart(builder, data);
+                return new WeakReference<>(application);
+            }
             try (AutoCloseable server = (AutoCloseable) call(builder, "start")) {
                 System.out.println("put: " + put(server));
-                if (halts) {
+                if (ending == Ending.HALT) {
                     Files.move(data, Path.of("moved"));
                     System.out.println("stopped: "
                             + ((CompletableFuture<?>) call(server, "stopped"))
@@ -55,6 +72,35 @@ final class Redeployment {
             return new WeakReference<>(application);
         } finally {
             Thread.currentThread().setContextClassLoader(null);
+        }
+    }
+
+    /** Interrupts a member that has opened its write-ahead log, and waits for a peer that never responds. */
+    private static void interruptStart(Object builder, Path data) throws Exception {
+        try (ServerSocket peer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                ServerSocket own = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            String host = "http://127.0.0.1:";
+            builder.getClass()
+                    .getMethod("cluster", String.class, Map.class)
+                    .invoke(builder, "a", Map.of("a", host + own.getLocalPort(), "b", host + peer.getLocalPort()));
+            builder.getClass()
+                    .getMethod("setting", String.class, String.class)
+                    .invoke(builder, "listen-peer-urls", host + 0);
+            FutureTask<Object> start = new FutureTask<>(() -> call(builder, "start"));
+            Thread starter = new Thread(start);
+            starter.start();
+            peer.setSoTimeout(10);
+            while (!start.isDone() && !Files.exists(data.resolve("member/wal/seg-0000000000000002"))) {
+                try {
+                    peer.accept().close();
+                } catch (SocketTimeoutException none) {
+                    // The member is not probing its peer at the moment.
+                }
+            }
+            starter.interrupt();
+            start.get();
+        } catch (ExecutionException failure) {
+            System.out.println("failed: " + failure.getCause().getCause());
         }
     }
 

@@ -34,8 +34,13 @@ public final class Kvorum implements AutoCloseable {
     private Kvorum(Object server, Consumer<ClientBuilder> clientOptions) {
         this.server = new HiddenObject(server);
         this.clientOptions = clientOptions;
+        forwardHalt();
+    }
+
+    /** Reports a halt of the hidden server: at once if it has happened, otherwise when it does. */
+    private void forwardHalt() {
         ClassLoader application = Thread.currentThread().getContextClassLoader();
-        CompletableFuture<?> hidden = this.server.get(CompletableFuture.class, "stopped");
+        CompletableFuture<?> hidden = server.get(CompletableFuture.class, "stopped");
         hidden.whenComplete((done, failure) -> {
             if (failure != null) {
                 HiddenObject.withContext(
@@ -104,6 +109,7 @@ public final class Kvorum implements AutoCloseable {
                 Unloading.releaseChronicle();
                 return server;
             });
+            forwardHalt(); // The halting thread may not have got that far.
             stopped.complete(null);
         }
     }
@@ -164,8 +170,17 @@ public final class Kvorum implements AutoCloseable {
          * @throws ComponentException if a setting is invalid or the member cannot start
          */
         public Kvorum start() {
-            return new Kvorum(
-                    Unloading.onOwnThread("kvorum-start", () -> builder.get(Object.class, "start")), clientOptions);
+            return new Kvorum(Unloading.onOwnThread("kvorum-start", this::startHidden), clientOptions);
+        }
+
+        private Object startHidden() {
+            try {
+                return builder.get(Object.class, "start");
+            } catch (RuntimeException | Error failure) {
+                Thread.interrupted(); // meant for the start; the caller keeps its own flag
+                Unloading.releaseChronicle();
+                throw failure;
+            }
         }
 
         /** Runs {@link #start} on its own thread. Cancelling the future, or completing it with {@code orTimeout}, stops the member. */
@@ -179,9 +194,16 @@ public final class Kvorum implements AutoCloseable {
                     application,
                     () -> failure == null
                             ? completeOrClose(started, new Kvorum(server, options))
-                            : started.completeExceptionally(HiddenObject.visible(failure))));
+                            : releaseAndFail(started, failure)));
             started.whenComplete((server, failure) -> hidden.cancel(true));
             return started;
+        }
+
+        private static boolean releaseAndFail(CompletableFuture<Kvorum> started, Throwable failure) {
+            return started.completeExceptionally(Unloading.onOwnThread("kvorum-close", () -> {
+                Unloading.releaseChronicle();
+                return HiddenObject.visible(failure);
+            }));
         }
 
         private static boolean completeOrClose(CompletableFuture<Kvorum> started, Kvorum server) {

@@ -15,6 +15,7 @@ import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.runtime.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -33,6 +34,7 @@ public final class Node implements AutoCloseable {
     private final NodeIdentity identity;
     private final Services services;
     private final CompletableFuture<Stop> halted = new CompletableFuture<>();
+    private volatile Optional<Throwable> classifiedHalt = Optional.empty();
     private volatile boolean closed;
 
     /** @param onHalt classifies and logs a halt, before the member is closed */
@@ -81,6 +83,7 @@ public final class Node implements AutoCloseable {
     private void closeAfter(ThreadedNodeRuntime.Halt halt, Function<ThreadedNodeRuntime.Halt, Stop> onHalt) {
         // What fails while everything is being closed breaks no promise.
         Stop stop = closed ? new Stop(Stop.Kind.FAILED, new ComponentException(halt.reason())) : onHalt.apply(halt);
+        classifiedHalt = Optional.of(stop.failure());
         close();
         // Only now, as the process ends when this is known
         halted.complete(stop);
@@ -89,6 +92,13 @@ public final class Node implements AutoCloseable {
     /** Completes when the node stopped by itself, has logged why, and is closed. */
     public CompletionStage<Stop> halted() {
         return halted;
+    }
+
+    /** Why the node is halting. Unlike {@link #halted()}, this is known before its clients are disconnected. */
+    public Optional<Throwable> haltReason() {
+        return classifiedHalt.or(
+                () -> Optional.ofNullable(runtime.halted().toCompletableFuture().getNow(null))
+                        .map(halt -> new ComponentException(halt.reason())));
     }
 
     /** Where clients connect, as URLs; ports given as 0 are resolved. Also after the end. */

@@ -12,6 +12,7 @@ import io.kvorum.server.plugin.Part;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.wal.RecordVisitor;
@@ -85,6 +86,13 @@ public final class OfflineMember implements StoppedMember {
                                     factory.create(configuration.of(part), contextIn(copyOf(storageDirectory()))))));
         }
         return storage;
+    }
+
+    @Override
+    public Optional<RescuedStorage> rescueStorage(RescuedStorage.RowFormats formats) {
+        Part part = configuration.parts().storage();
+        StorageFactory factory = (StorageFactory) part.factory();
+        return part.call(() -> factory.rescue(configuration.of(part), contextIn(storageDirectory()), formats));
     }
 
     private Contexts.ForStorage contextIn(Path place) {

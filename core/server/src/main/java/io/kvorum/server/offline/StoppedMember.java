@@ -1,9 +1,11 @@
 package io.kvorum.server.offline;
 
 import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.wal.RecordVisitor;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The data of a stopped member, opened by an offline tool. Not thread-safe. */
 public interface StoppedMember extends AutoCloseable {
@@ -15,6 +17,11 @@ public interface StoppedMember extends AutoCloseable {
 
     /** The storage, opened by the first call. It may lag behind the log, because a member flushes it only periodically. */
     StorageBackend storage();
+
+    /** Opens the readable rows of a damaged storage; empty if its plug-in does not support that. The caller closes the result. */
+    default Optional<RescuedStorage> rescueStorage(RescuedStorage.RowFormats formats) {
+        return Optional.empty();
+    }
 
     /** The storage's directory. */
     Path storageDirectory();

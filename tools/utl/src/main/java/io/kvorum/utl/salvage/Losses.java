@@ -33,6 +33,11 @@ final class Losses {
         if (plan.base() == Plan.Base.STORAGE) {
             String exceptClause = plan.snapshot().isPresent() ? ", except those in the snapshot" : "";
             storage.holes().forEach(hole -> losses.addRows(hole, exceptClause));
+            if (storage.applied() == null && !log.runs().isEmpty()) {
+                losses.all.add(Loss.of(
+                        "unflushed",
+                        "any changes after the last flush of the storage, because its position in the log is lost"));
+            }
         } else if (storage.hasOldKeys() && plan.base() == Plan.Base.SNAPSHOT) {
             losses.all.add(Loss.of("v2", "keys and users of the v2 API, which snapshots do not contain"));
         }

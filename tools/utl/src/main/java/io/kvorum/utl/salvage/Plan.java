@@ -27,7 +27,8 @@ record Plan(Base base, Optional<FoundSnapshot> snapshot, long from, long to) {
 
     /**
      * Chooses the storage if it is intact and has an applied index, otherwise the source that reaches the latest entry. A damaged storage
-     * is the last choice, unless the intact sources lead to an older state, or it has rows but no applied index to compare with a snapshot.
+     * is the last choice, unless the intact sources lead to an older state, or it has rows but no applied index to compare with a snapshot
+     * that does not reach the end of the log.
      *
      * @throws ComponentException if nothing can be recovered
      */
@@ -46,10 +47,13 @@ record Plan(Base base, Optional<FoundSnapshot> snapshot, long from, long to) {
         if (fromNothing > 0 && fromNothing >= Math.max(fromSnapshot, fromRows)) {
             return new Plan(Base.LOG, snapshot, 0, fromNothing);
         }
-        if (snapshot.isPresent() && fromSnapshot >= fromRows && (applied != null || storage.count() == 0)) {
+        boolean coversLog = log.last() > 0 && log.damage().isEmpty() && fromSnapshot >= log.last();
+        if (snapshot.isPresent()
+                && fromSnapshot >= fromRows
+                && (applied != null || storage.count() == 0 || coversLog)) {
             return new Plan(Base.SNAPSHOT, snapshot, snapshot.get().index(), fromSnapshot);
         }
-        if (storage.count() == 0) {
+        if (storage.count() == 0 && !storage.hasCopies()) {
             throw new ComponentException(
                     "no data can be recovered: "
                             + (storage.damage().isEmpty() ? "the storage is empty" : storage.damage())

@@ -3,6 +3,7 @@ package io.kvorum.utl.salvage;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageException;
@@ -96,13 +97,16 @@ final class RescuedRows implements SortedRows, AutoCloseable {
      */
     private void skip() {
         Bytes before = last;
+        if (rows instanceof RescuedStorage rescued) {
+            resume(before, rescued.nextReadableKey(keyspace(), before).orElse(null));
+            return;
+        }
         KeySteps steps = new KeySteps(keyspace(), before);
         long bad = 0;
         long good = 0;
         while (good == 0) {
             if (bad == steps.count()) {
-                close();
-                holes.accept(new Hole(keyspace(), before.isEmpty() ? null : before, null));
+                resume(before, null);
                 return;
             }
             long step = bad < 0 || bad * 2 < 0 || Long.compareUnsigned(bad * 2, steps.count()) > 0
@@ -116,7 +120,13 @@ final class RescuedRows implements SortedRows, AutoCloseable {
             }
         }
         good = Long.compareUnsigned(good, steps.single()) <= 0 ? good : firstReadable(steps, bad, good);
-        if (!trySeek(steps.after(good))) {
+        resume(before, steps.after(good));
+    }
+
+    /** Reports a hole, and continues at {@code from} unless that is null. */
+    private void resume(Bytes before, @Nullable Bytes from) {
+        close();
+        if (from != null && !trySeek(from)) {
             throw new StorageException(
                     "rows of keyspace " + keyspace().name() + " are only intermittently readable; check the disk",
                     null);

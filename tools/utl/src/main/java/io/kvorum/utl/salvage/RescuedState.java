@@ -9,9 +9,9 @@ import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.ReplicatedState;
@@ -27,7 +27,6 @@ import java.util.Optional;
 
 /** Builds the new member's state from a plan: first the rows, then the subsequent log entries. */
 final class RescuedState implements FirstState {
-    private static final int BATCH_BYTES = 4 << 20;
     private static final List<Keyspace> USERS = List.of(EngineRows.USERS, EngineRows.V2_USERS);
 
     private final StoppedMember member;
@@ -39,6 +38,8 @@ final class RescuedState implements FirstState {
     private final long revisionBump;
     private long revision;
     private long filled;
+    private long filledFromCopies;
+    private List<Loss> unverifiedKeys = List.of();
     private boolean leftUsersOut;
 
     /**
@@ -91,12 +92,17 @@ final class RescuedState implements FirstState {
     @Override
     public void complete(StorageBackend target, Membership founders) {
         StorageBackend marked = ReplicatedState.marked(target, List.of());
+        HoleFiller filler = new HoleFiller(storage, marked, compacted(marked));
         if (plan.base() == Plan.Base.STORAGE && storage.lacks(EngineRows.KEYS)) {
-            plan.snapshot().ifPresent(snapshot -> fill(marked, snapshot, founders));
+            plan.snapshot()
+                    .ifPresent(snapshot ->
+                            filled = filler.fill(visitor -> visitHistory(rowsOf(snapshot, founders), visitor)));
+            filledFromCopies = filler.fill(storage::visitCopies);
         }
-        marked.apply(repairs(marked));
+        marked.apply(repairs(marked, filler.newestRevision()));
         ReplicatedState state = ReplicatedState.open(target);
         applyLog(state);
+        unverifiedKeys = filler.unverifiedKeys(state);
         WriteBatch members = new WriteBatch();
         revision = NewHistory.begin(state, founders, revisionBump, members);
         if (!withUsers) {
@@ -106,40 +112,13 @@ final class RescuedState implements FirstState {
         state.storage().apply(members);
     }
 
-    /** Copies from a snapshot the rows that are unreadable in the storage. Rows that the storage reports as absent are not copied. */
-    private void fill(StorageBackend target, FoundSnapshot snapshot, Membership founders) {
-        SortedRows rows = rowsOf(snapshot, founders);
-        WriteBatch batch = new WriteBatch();
+    private static void visitHistory(SortedRows rows, RowVisitor visitor) {
         while (rows.next() && rows.keyspace().equals(EngineRows.KEYS)) {
-            if (isDamaged(rows.key())) {
-                batch.put(EngineRows.KEYS, rows.key(), rows.value());
-                filled++;
-                if (batch.bytes() > BATCH_BYTES) {
-                    target.apply(batch);
-                    batch.clear();
-                }
-            }
-        }
-        target.apply(batch);
-    }
-
-    private boolean isDamaged(Bytes key) {
-        boolean isInHole = storage.holes().stream()
-                .anyMatch(hole -> hole.keyspace().equals(EngineRows.KEYS)
-                        && (hole.after() == null || hole.after().compareTo(key) < 0)
-                        && (hole.before() == null || hole.before().compareTo(key) > 0));
-        if (!isInHole) {
-            return false;
-        }
-        try {
-            rowsOfStorage().get(EngineRows.KEYS, key);
-            return false;
-        } catch (StorageException damaged) {
-            return true;
+            visitor.row(rows.key(), rows.value());
         }
     }
 
-    private WriteBatch repairs(StorageBackend target) {
+    private WriteBatch repairs(StorageBackend target, long newestFilled) {
         WriteBatch batch = new WriteBatch();
         if (plan.base() == Plan.Base.SNAPSHOT) {
             FoundSnapshot snapshot = plan.snapshot().orElseThrow();
@@ -148,7 +127,8 @@ final class RescuedState implements FirstState {
             new AppliedRow(Math.max(1, plan.from()), 1, 0).write(batch);
         }
         // Mark a history with holes as compacted, so that clients can neither read nor watch it.
-        long readableFrom = plan.base() == Plan.Base.STORAGE ? storage.firstRevisionAfterHoles() : 0;
+        long readableFrom =
+                plan.base() == Plan.Base.STORAGE ? Math.max(storage.firstRevisionAfterHoles(), newestFilled) : 0;
         if (readableFrom > compacted(target)) {
             MvccStore.writeCompaction(batch, readableFrom, -1);
         }
@@ -201,6 +181,16 @@ final class RescuedState implements FirstState {
     /** Whether any users or roles were dropped on request. Valid after the member has been created. */
     boolean leftUsersOut() {
         return leftUsersOut;
+    }
+
+    /** The keys that may be outdated or deleted. Valid after the member has been created. */
+    List<Loss> unverifiedKeys() {
+        return unverifiedKeys;
+    }
+
+    /** The number of lost rows that were filled in from the storage's own copies. Valid after the member has been created. */
+    long filledFromCopies() {
+        return filledFromCopies;
     }
 
     /** The number of lost rows that were filled in from a snapshot. Valid after the member has been created. */

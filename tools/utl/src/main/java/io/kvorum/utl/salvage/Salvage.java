@@ -64,6 +64,7 @@ public record Salvage(MemberFiles files, Place damaged, List<Path> snapshots, bo
                                 "users",
                                 "users and roles, because of --without-users: authentication is disabled until you add them and enable it"));
             }
+            losses.addAll(state.unverifiedKeys());
             return new Result(made, state.revision(), source(plan, state), List.copyOf(losses));
         } finally {
             for (FoundSnapshot snapshot : found) {
@@ -101,6 +102,9 @@ public record Salvage(MemberFiles files, Place damaged, List<Path> snapshots, bo
         String rows = switch (plan.base()) {
             case STORAGE ->
                 "the storage"
+                        + (state.filledFromCopies() == 0
+                                ? ""
+                                : " and " + state.filledFromCopies() + " changes from its value files")
                         + (state.filled() == 0
                                 ? ""
                                 : " and " + state.filled() + " changes from "

@@ -7,12 +7,15 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.RescuedStorage;
+import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.schema.EngineRows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +48,39 @@ record StorageEvidence(
 
     /** Reads all rows. */
     static StorageEvidence of(StoppedMember member) {
+        StorageEvidence viewed = ofView(member);
+        if (viewed.isWhole()) {
+            return viewed;
+        }
+        Optional<RescuedStorage> rescued;
+        try {
+            rescued = member.rescueStorage(EngineRowFormats::matches);
+        } catch (RuntimeException failure) {
+            String damage = Damage.in(failure);
+            return viewed.rows() == null ? unreadable(damage) : viewed;
+        }
+        if (rescued.isEmpty()) {
+            return viewed;
+        }
+        viewed.close();
+        return read(rescued.get());
+    }
+
+    private static StorageEvidence ofView(StoppedMember member) {
         StorageSnapshot rows;
         try {
             rows = member.storage().snapshot();
         } catch (RuntimeException failure) {
-            return new StorageEvidence(
-                    null, Damage.in(failure), List.of(), 0, 0, null, Membership.EMPTY, Set.of(), false);
+            return unreadable(Damage.in(failure));
         }
+        return read(rows);
+    }
+
+    private static StorageEvidence unreadable(String damage) {
+        return new StorageEvidence(null, damage, List.of(), 0, 0, null, Membership.EMPTY, Set.of(), false);
+    }
+
+    private static StorageEvidence read(StorageSnapshot rows) {
         Reading reading = new Reading();
         try (RescuedRows all = new RescuedRows(rows, EngineRows.keyspaces(), reading.holes::add)) {
             while (all.next()) {
@@ -59,6 +88,19 @@ record StorageEvidence(
             }
         }
         return reading.evidence(rows);
+    }
+
+    /** Visits the copies of history rows that exist outside the storage's index. They may be of compacted revisions. */
+    void visitCopies(RowVisitor visitor) {
+        if (rows instanceof RescuedStorage rescued && lacks(EngineRows.KEYS)) {
+            rescued.visitCopies(EngineRows.KEYS, visitor);
+        }
+    }
+
+    boolean hasCopies() {
+        boolean[] found = {false};
+        visitCopies((key, value) -> found[0] = true);
+        return found[0];
     }
 
     boolean isWhole() {
@@ -78,7 +120,8 @@ record StorageEvidence(
 
     /** The first whole revision after the last hole, or the newest revision if no whole one follows it; 0 if the history has no holes. */
     long firstRevisionAfterHoles() {
-        long first = 0;
+        // Without the compaction revision, any part of the history may be incomplete.
+        long first = lacks(EngineRows.FACTS) ? newestRevision : 0;
         for (Hole hole : holes) {
             if (hole.keyspace().equals(EngineRows.KEYS)) {
                 Bytes next = hole.before();

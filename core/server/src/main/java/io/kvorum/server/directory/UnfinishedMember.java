@@ -27,12 +27,13 @@ public final class UnfinishedMember implements AutoCloseable {
     private static final int INTERRUPTED = 130;
 
     private final List<Path> absentBefore = new ArrayList<>();
+    private final List<Path> emptyBefore = new ArrayList<>();
     private final Map<Signal, SignalHandler> handlersBefore = new HashMap<>();
     private volatile boolean cancelled;
     private boolean finished;
 
     /**
-     * Records which paths do not exist yet, and installs the signal handlers.
+     * Records which paths are missing or empty, and installs the signal handlers.
      *
      * @param walDirectory the log's directory, if it is outside the data directory
      */
@@ -45,6 +46,10 @@ public final class UnfinishedMember implements AutoCloseable {
                         walDirectory.stream())
                 .filter(path -> !Files.exists(path))
                 .forEach(absentBefore::add);
+        // A directory that has files may belong to a running member, so even its new files are left alone.
+        Stream.concat(Stream.of(MemberPlaces.in(directory).member()), walDirectory.stream())
+                .filter(path -> Files.isReadable(path) && entriesOf(path).isEmpty())
+                .forEach(emptyBefore::add);
         for (String name : SIGNALS) {
             try {
                 Signal signal = new Signal(name);
@@ -84,8 +89,21 @@ public final class UnfinishedMember implements AutoCloseable {
         }
     }
 
+    /** The entries of a directory, except the volume's own files. */
+    private static List<Path> entriesOf(Path directory) {
+        try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            return entries.filter(entry ->
+                            !MemberPlaces.isOfTheVolume(entry.getFileName().toString()))
+                    .toList();
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot list the files in " + directory, failure);
+        }
+    }
+
     private void clear() {
-        for (Path path : absentBefore) {
+        List<Path> written = new ArrayList<>(absentBefore);
+        emptyBefore.forEach(directory -> written.addAll(entriesOf(directory)));
+        for (Path path : written) {
             try (Stream<Path> all = Files.exists(path) ? Files.walk(path) : Stream.empty()) {
                 for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
                     Files.deleteIfExists(each);

@@ -38,6 +38,31 @@ final class UnfinishedMemberTest {
     }
 
     @Test
+    void directoriesThatWereEmptyAreEmptiedAgain() throws IOException {
+        Path files = Files.createDirectories(home.resolve("data/member"));
+        write(home.resolve("volume/lost+found/file"));
+        Path log = Files.createSymbolicLink(home.resolve("log"), home.resolve("volume"));
+        UnfinishedMember member = new UnfinishedMember(home.resolve("data"), Optional.of(log));
+        write(files.resolve("storage/rows"));
+        write(log.resolve("segment"));
+        member.close();
+        assertThat(log.resolve("segment")).doesNotExist();
+        assertThat(log.resolve("lost+found/file")).exists();
+        assertThat(files).isEmptyDirectory();
+    }
+
+    @Test
+    void anotherMembersLogKeepsItsNewFiles() throws IOException {
+        Path log = home.resolve("log");
+        write(log.resolve("first"));
+        UnfinishedMember member = new UnfinishedMember(home.resolve("data"), Optional.of(log));
+        write(log.resolve("second"));
+        member.close();
+        assertThat(log.resolve("first")).exists();
+        assertThat(log.resolve("second")).exists();
+    }
+
+    @Test
     void whatIsFinishedStays() throws IOException {
         try (UnfinishedMember member = new UnfinishedMember(home.resolve("data"), Optional.empty())) {
             write(home.resolve("data/member/storage/rows"));

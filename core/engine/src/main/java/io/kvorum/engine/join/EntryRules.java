@@ -110,6 +110,9 @@ record EntryRules(
             return new Conclude(new Decision.NoOtherMember());
         }
         boolean exists = application.existing() || clusterExists || data.isOfExistingCluster();
+        if (!exists && application.founders().isEmpty() && !application.join()) {
+            return withUnlistedAddress();
+        }
         if (exists || application.founders().isEmpty()) {
             String advice = data instanceof LocalData.Empty && exists
                     ? ". This member has no data and must not found the cluster again: check that its volume is mounted, and"
@@ -136,6 +139,16 @@ record EntryRules(
                     + " other members");
         }
         return new Agree();
+    }
+
+    /** Either the member has moved and its cluster is down, or a founder's settings are wrong. */
+    private Step withUnlistedAddress() {
+        String mismatch = "--initial-advertise-peer-urls has " + String.join(",", application.peerUrls())
+                + " but missing from --initial-cluster for " + application.name()
+                + ". To found a cluster, make the two settings agree. If this member has moved, start the other members";
+        return listened && survey.confirmsNoData()
+                ? refuse(mismatch)
+                : new Wait("no running member responds, and " + mismatch);
     }
 
     /** Only a running founder shows that all have agreed. A member that has just joined may have an empty or outdated member list. */

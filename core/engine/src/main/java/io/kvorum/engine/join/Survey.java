@@ -22,6 +22,13 @@ record Survey(JoinCalls.Results results) {
         return results.responses().isEmpty() && results.failures().isEmpty();
     }
 
+    /** Whether every probed address has confirmed that it has no data. */
+    boolean confirmsNoData() {
+        return results.failures().isEmpty()
+                && results.responses().values().stream()
+                        .allMatch(response -> response instanceof Waiting waiting && waiting.stage() != Stage.HAS_DATA);
+    }
+
     /** This survey, plus the earlier responses of the URLs that did not respond in it. */
     Survey after(Survey earlier) {
         Map<String, JoinMessage> responses = new TreeMap<>(earlier.results.responses());

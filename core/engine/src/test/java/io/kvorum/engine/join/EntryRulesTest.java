@@ -40,6 +40,11 @@ final class EntryRulesTest {
             empty     |                      | unprobed | Agree
             empty     | EMPTY EMPTY          | existing | no running member responds
             empty     | EMPTY EMPTY          | seen     | no running member responds
+            empty     | running silent       | moved    | Ask
+            empty     | EMPTY silent         | moved    | no running member responds
+            empty     | EMPTY HAS_DATA       | moved    | no running member responds
+            empty     | EMPTY EMPTY          | moved    | Refused
+            empty     |                      | moved    | Refused
             lost      | EMPTY EMPTY          |          | no running member responds
             empty     |                      | early    | checking whether members
             empty     |                      |          | Agree
@@ -81,15 +86,18 @@ final class EntryRulesTest {
                 results.responses().put(url(number), response(number, state));
             }
         }
+        boolean moved = "moved".equals(circumstance);
         Application application = new Application(
                 "n1",
                 List.of(url(1)),
-                Optional.of(new Founders(CLUSTER, SELF, new Membership(founders, List.of()))),
+                moved
+                        ? Optional.empty()
+                        : Optional.of(new Founders(CLUSTER, SELF, new Membership(founders, List.of()))),
                 IntStream.range(2, 2 + states.size())
                         .mapToObj(EntryRulesTest::url)
                         .toList(),
                 true,
-                true,
+                !moved,
                 "existing".equals(circumstance),
                 Optional.empty(),
                 localData(data));

@@ -36,7 +36,9 @@ public final class Contacts {
             InitialCluster listed = FirstStart.listed(configuration, names);
             listed.requireDistinctUrls("initial cluster");
             others.addAll(listed.urlsOfOthers(name));
-            if (isListed(listed, name, own, names, hasRun || joins)) {
+            // A member that is listed at another address may have moved. Only the other members can tell.
+            boolean mayHaveMoved = hasRun || listed.urlsByName().containsKey(name);
+            if (isListed(listed, name, own, names, mayHaveMoved || joins)) {
                 own = listed.require(name);
                 founders = Optional.of(founders(
                         FoundingCluster.of(listed, name, configuration.get(ClusterSettings.INITIAL_CLUSTER_TOKEN))));

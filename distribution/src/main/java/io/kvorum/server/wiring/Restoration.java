@@ -108,6 +108,7 @@ public final class Restoration {
                     injector.getInstance(ThreadedNodeRuntime.class),
                     injector.getInstance(Consensus.class),
                     member);
+            directory.noteWalDirectory();
             directory.endRestoration();
             return birth.identity();
         } catch (ProvisionException | StorageException failure) {

@@ -179,6 +179,7 @@ final class Startup {
             DataDirectory directory = get(DataDirectory.class);
             directory.reach(NodeIdentity.Stage.STARTED);
             directory.noteRelease(Release.own());
+            directory.noteWalDirectory();
         }
     }
 

@@ -3,8 +3,10 @@ package io.kvorum.e2e.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
+import io.kvorum.api.etcdserverpb.MemberUpdateRequest;
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.SmallDisk;
+import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +73,48 @@ final class ReplacementIT {
             wiped.start(join);
 
             cluster.assertOneCluster(others);
+        }
+    }
+
+    @Test
+    void aMovedMemberIsReplacedAfterAWipe(@TempDir Path directory) {
+        try (Machines cluster = new Machines(directory, 3, "http")) {
+            List<String> flags = List.of(cluster.initialCluster(3));
+            cluster.start(flags);
+            Machine moved = cluster.get(2);
+            String url = "http://127.0.0.1:" + ServerProcess.freePort();
+            MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
+                    .setID(moved.id())
+                    .addPeerURLs(url)
+                    .build();
+            cluster.get(0).call(client -> client.cluster().memberUpdate(update));
+
+            moved.kill();
+            moved.wipe();
+            moved.start(flags, "--listen-peer-urls=" + url, "--initial-advertise-peer-urls=" + url);
+
+            moved.awaitServing();
+            cluster.assertOneCluster(cluster.all());
+        }
+    }
+
+    @Test
+    void aForgottenWalDirectoryDoesNotReplaceTheMember(@TempDir Path directory) {
+        try (Machines cluster = new Machines(directory, 3, "http")) {
+            List<String> flags = List.of(cluster.initialCluster(3), "--wal-dir=separate-wal");
+            cluster.start(flags);
+            Machine machine = cluster.get(2);
+            long id = machine.id();
+
+            machine.kill();
+            machine.start(List.of(cluster.initialCluster(3)));
+            machine.awaitLog("start with --wal-dir=.*separate-wal|asking the cluster to replace");
+            assertThat(machine.log()).doesNotContain("asking the cluster to replace");
+            assertThat(machine.process().exitStatus()).isEqualTo(1);
+
+            machine.start(flags);
+            machine.awaitServing();
+            assertThat(machine.id()).isEqualTo(id);
         }
     }
 

@@ -62,6 +62,10 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
             reopen();
         }
         open.requireNoConflict();
+        if (acceptsDamage && open.isEmpty("wal")) {
+            // Before a start can create a second log, or mark the data as lost.
+            open.requireNoLogElsewhere();
+        }
         Optional<Inspection.Identity> identity = open.identity()
                 .map(known -> new Inspection.Identity(
                         known.clusterId(),

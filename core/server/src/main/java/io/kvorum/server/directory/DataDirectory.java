@@ -7,6 +7,7 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.DataLossException;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -332,6 +333,7 @@ public final class DataDirectory implements AutoCloseable {
      * @throws ComponentException if {@code --wal-dir} seems to be wrong, or the disk cannot hold a second copy of the data
      */
     public void requireReplaceable() {
+        requireNoLogElsewhere();
         try {
             if (MemberPlaces.holdsFiles(places.of("wal")) && !Files.isSameFile(of("wal"), places.of("wal"))) {
                 throw new ComponentException(
@@ -341,6 +343,33 @@ public final class DataDirectory implements AutoCloseable {
             quarantine().requireSpaceForCopy(placeOf("storage"));
         } catch (IOException failure) {
             throw inaccessible(directory, failure);
+        }
+    }
+
+    /** Records {@code --wal-dir}, so that a later start can tell a wrong setting from a lost log. */
+    public void noteWalDirectory() {
+        Optional<String> location =
+                walDirectory.map(path -> path.toAbsolutePath().toString());
+        if (!location.equals(textOf(places.walLocation()))) {
+            location.ifPresentOrElse(path -> mark(places.walLocation(), path), () -> delete(places.walLocation()));
+        }
+    }
+
+    /** @throws ComponentException if the member last served with another {@code --wal-dir}, which still has files */
+    public void requireNoLogElsewhere() {
+        // Unlike Path, File accepts the text of a damaged record.
+        File last = new File(textOf(places.walLocation()).orElse(""));
+        try {
+            if (last.isAbsolute()
+                    && last.isDirectory()
+                    && MemberPlaces.holdsFiles(last.toPath())
+                    && !Files.isSameFile(last.toPath(), of("wal"))) {
+                throw new ComponentException("this member's write-ahead log is in " + last + ", not in "
+                        + placeOf("wal") + "; start with --wal-dir=" + last + ", or delete " + places.walLocation()
+                        + " if that log is obsolete");
+            }
+        } catch (IOException failure) {
+            throw inaccessible(last.toPath(), failure);
         }
     }
 

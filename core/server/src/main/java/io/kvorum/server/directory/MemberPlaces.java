@@ -55,6 +55,11 @@ record MemberPlaces(Path member) {
         return member.resolve("kvorum.release");
     }
 
+    /** Holds the absolute path of the {@code --wal-dir} that the member last served with; missing if it had none. */
+    Path walLocation() {
+        return member.resolve("kvorum.wal-dir");
+    }
+
     /** The full checkpoint of the key index. */
     Path index() {
         return member.resolve("kvorum.index");

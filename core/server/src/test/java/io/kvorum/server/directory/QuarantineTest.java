@@ -64,6 +64,23 @@ final class QuarantineTest {
     }
 
     @Test
+    void aMemberIsNotReplacedWhileItsLogIsInAnotherDirectory(@TempDir Path root) throws IOException {
+        Path data = root.resolve("data");
+        Path log = root.resolve("log");
+        try (DataDirectory directory = filled(data, Optional.of(log))) {
+            directory.noteWalDirectory();
+            directory.requireReplaceable();
+        }
+        try (DataDirectory directory = DataDirectory.open(data, Optional.of(root.resolve("misspelled")))) {
+            assertThatThrownBy(directory::requireReplaceable).hasMessageContaining("--wal-dir=" + log);
+            Files.delete(log.resolve("segment"));
+            directory.requireReplaceable();
+            Files.write(data.resolve("member/kvorum.wal-dir"), new byte[] {'/', 0, -1});
+            directory.requireReplaceable();
+        }
+    }
+
+    @Test
     void aDiskWithoutRoomForASecondCopyIsReported(@TempDir Path root) throws IOException {
         try (DataDirectory directory = filled(root, Optional.empty())) {
             directory.requireReplaceable();

@@ -45,12 +45,11 @@ ports:
   - {name: client, containerPort: 2379}
   - {name: peer, containerPort: 2380}
   - {name: metrics, containerPort: 2381}
-# Practically no time limit: a restart does not help a member that waits for the others or catches up
 startupProbe:
-  httpGet: {path: /readyz, port: metrics}
+  httpGet: {path: /livez, port: metrics}
   periodSeconds: 5
   timeoutSeconds: 5
-  failureThreshold: 1000000
+  failureThreshold: 120
 livenessProbe:
   httpGet: {path: /livez, port: metrics}
   periodSeconds: 10

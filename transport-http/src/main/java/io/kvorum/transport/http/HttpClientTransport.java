@@ -19,6 +19,7 @@ import io.kvorum.transport.http.page.HealthPage;
 import io.kvorum.transport.http.page.MetricsPage;
 import io.kvorum.transport.http.page.OneKeyRead;
 import io.kvorum.transport.http.page.Pages;
+import io.kvorum.transport.http.page.StartupPages;
 import io.kvorum.transport.http.v2.V2Pages;
 import io.kvorum.transport.netty.ClientListener;
 import io.kvorum.transport.netty.ProtocolGate;
@@ -50,7 +51,11 @@ final class HttpClientTransport implements ClientTransport {
     private final Http1Protocol monitoringProtocol;
 
     private final ProtocolGate monitoringGate;
-    private Router monitoring;
+    private final MetricsPage metrics;
+
+    /** Null until the member has services. */
+    private volatile Router monitoring;
+
     private volatile boolean serves;
 
     HttpClientTransport(HttpSettings settings, ClientListener listener, NodeRuntime runtime) {
@@ -62,12 +67,22 @@ final class HttpClientTransport implements ClientTransport {
         this.gate = listener.register(protocol, Traffic.HTTP);
         this.monitoringProtocol = new Http1Protocol(settings, connections);
         this.monitoringGate = listener.register(monitoringProtocol, Traffic.METRICS);
+        this.metrics = new MetricsPage(runtime.metrics(), runtime.lane("metrics", METRICS_WAITING_MAX));
         listener.httpRequests().announce();
     }
 
     @Override
     public void bind() {
         listener.bind();
+        Router starting = new Router(null)
+                .page("/metrics", metrics)
+                .tree("/livez", StartupPages.live())
+                .tree("/readyz", StartupPages.notReady())
+                .page("/health", StartupPages.unhealthy());
+        // Chosen per request, because a connection can outlast the startup.
+        monitoringProtocol.serve(
+                serving(exchange -> (monitoring == null ? starting : monitoring).handle(exchange), path -> false));
+        monitoringGate.open();
     }
 
     @Override
@@ -78,8 +93,6 @@ final class HttpClientTransport implements ClientTransport {
     @Override
     public void beginMonitoring(Services services) {
         monitoring = monitoringPages(services);
-        monitoringProtocol.serve(serving(monitoring, path -> false));
-        monitoringGate.open();
     }
 
     private HttpServing serving(HttpHandler handler, Predicate<String> conversations) {
@@ -127,8 +140,7 @@ final class HttpClientTransport implements ClientTransport {
     }
 
     private Router monitoringPages(Services services) {
-        Router router = new Router(null)
-                .page("/metrics", new MetricsPage(runtime.metrics(), runtime.lane("metrics", METRICS_WAITING_MAX)));
+        Router router = new Router(null).page("/metrics", metrics);
         services.find(NodeHealth.class)
                 .ifPresent(health -> services.find(Kv.class).ifPresent(kv -> {
                     OneKeyRead read = new OneKeyRead(health, kv);

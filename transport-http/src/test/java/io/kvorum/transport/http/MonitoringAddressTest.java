@@ -67,6 +67,14 @@ class MonitoringAddressTest {
     }
 
     @Test
+    void aProcessWithoutServicesIsLiveButNotReady() throws Exception {
+        assertThat(get("/livez").statusCode()).isEqualTo(200);
+        assertThat(get("/metrics").statusCode()).isEqualTo(200);
+        assertThat(get("/readyz").statusCode()).isEqualTo(503);
+        assertThat(get("/health").statusCode()).isEqualTo(503);
+    }
+
+    @Test
     void whoSendsClientsHereIsToldToWaitUntilTheyAreServed() throws Exception {
         node.transports.forEach((ClientTransport transport) -> transport.beginMonitoring(node.all()));
 

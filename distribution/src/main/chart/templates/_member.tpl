@@ -126,6 +126,10 @@ instead. A rule of the operator replaces this one.
   valueFrom:
     fieldRef:
       fieldPath: metadata.name
+{{- if (.Values.auth | default dict).rootPasswordSecret }}
+# An older image ignores this variable, and relies on the job enable-auth
+- {name: KVORUM_AUTH_ROOT_PASSWORD_FILE, value: /keys/root/password}
+{{- end }}
 {{- with .Values.javaOptions }}
 - name: KVORUM_JAVA_OPTS
   value: {{ . | quote }}
@@ -149,6 +153,9 @@ instead. A rule of the operator replaces this one.
 {{- end }}
 {{- if include "kvorum.peerSecret" . }}
 - {name: peer-tls, mountPath: /tls/peer, readOnly: true}
+{{- end }}
+{{- if (.Values.auth | default dict).rootPasswordSecret }}
+- {name: kvorum-root-password, mountPath: /keys/root, readOnly: true}
 {{- end }}
 {{- with .Values.extraVolumeMounts }}
 {{ toYaml . }}
@@ -174,6 +181,10 @@ instead. A rule of the operator replaces this one.
 {{- if $archive.keySecret }}
 - name: archive-key
   {{ include "kvorum.archive.keyVolume" $archive }}
+{{- end }}
+{{- with (.Values.auth | default dict).rootPasswordSecret }}
+- name: kvorum-root-password
+  secret: {secretName: {{ include "kvorum.quoted" . }}, items: [{key: password, path: password}], defaultMode: 0440}
 {{- end }}
 {{- with .Values.extraVolumes }}
 {{ toYaml . }}

@@ -55,6 +55,12 @@ final class ServingModule extends AbstractModule {
 
     @Provides
     @Singleton
+    AuthBootstrap authBootstrap(Configuration configuration) {
+        return new AuthBootstrap(configuration);
+    }
+
+    @Provides
+    @Singleton
     ClientPort clients(Configuration configuration, NodeRuntime runtime, OpenResources resources) {
         return ClientPort.bind(configuration, runtime, resources);
     }

@@ -72,6 +72,7 @@ final class Startup {
                 new Step("log the plug-ins", this::logPlugins),
                 new Step("create the interceptors", () -> get(Interceptors.class)),
                 new Step("create the authenticators", () -> get(Authenticators.class)),
+                new Step("read root's password", () -> get(AuthBootstrap.class)),
                 new Step("bind the client ports", () -> get(ClientPort.class)),
                 new Step("reserve the peer ports", () -> get(PeerPortHold.class)));
     }
@@ -93,6 +94,9 @@ final class Startup {
                 new Step("wait until ready", () -> await(get(Engine.class).ready())),
                 new Step("record the start", this::recordStart),
                 new Step("wait for the promotion", () -> await(get(Engine.class).promoted())),
+                new Step(
+                        "enable authentication",
+                        () -> get(AuthBootstrap.class).run(get(Engine.class).services(), this::await)),
                 new Step("warm up", () -> warmUpAfterRestart(warmUp)),
                 new Step("serve clients", this::serveClients));
     }

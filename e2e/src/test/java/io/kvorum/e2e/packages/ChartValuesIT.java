@@ -183,6 +183,15 @@ final class ChartValuesIT {
         assertThat(spec.text("containers", 0, "env")).doesNotContain("PASSWORD");
     }
 
+    @Test
+    void theMembersEnableAuthenticationThemselves() throws IOException {
+        Tree spec = Tree.read(Chart.render(directory, "auth.rootPasswordSecret=my-root"), "StatefulSet")
+                .at("spec", "template", "spec");
+        assertThat(spec.text("containers", 0, "env")).contains("KVORUM_AUTH_ROOT_PASSWORD_FILE", "/keys/root/password");
+        assertThat(spec.text("containers", 0, "volumeMounts")).contains("/keys/root");
+        assertThat(spec.text("volumes")).contains("my-root");
+    }
+
     /** Argo CD documents that it ignores Helm's hooks in an application that has one of its own. */
     @Test
     void theJobsAreArgoCdHooksToo() throws IOException {

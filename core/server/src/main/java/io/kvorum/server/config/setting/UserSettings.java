@@ -19,6 +19,11 @@ public final class UserSettings {
             .withReplacement(
                     seconds -> seconds == 0 ? 300L : seconds,
                     "tokens would expire immediately, so no user could log in");
+    public static final ConfigKey<String> AUTH_ROOT_PASSWORD_FILE = ConfigKey.text(
+            "auth-root-password-file",
+            "",
+            "File with a password. If authentication is disabled at startup, the member gives root this password and"
+                    + " enables authentication before it serves clients.");
 
     private UserSettings() {}
 
@@ -26,6 +31,7 @@ public final class UserSettings {
         return List.of(
                 Setting.active(AUTH, AUTH_TOKEN),
                 Setting.active(AUTH, BCRYPT_COST),
-                Setting.active(AUTH, AUTH_TOKEN_TTL));
+                Setting.active(AUTH, AUTH_TOKEN_TTL),
+                Setting.active(AUTH, AUTH_ROOT_PASSWORD_FILE));
     }
 }

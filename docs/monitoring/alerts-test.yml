@@ -63,6 +63,28 @@ tests:
           - labels: ALERTS{alertname="KvorumRestarts", alertstate="firing", severity="critical", instance="ill"}
             value: 1
 
+  - name: progress and heap
+    interval: 1m
+    input_series:
+      - series: kvorum_member_stalled{instance="ill"}
+        values: 0x4 1x5
+      - series: kvorum_member_stalled{instance="well"}
+        values: 0x8 1
+      - series: kvorum_state_memory_bytes{instance="ill"}
+        values: 80x4 81x5
+      - series: kvorum_state_memory_limit_bytes{instance="ill"}
+        values: 100x10
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 9m
+        exp_samples:
+          - labels: ALERTS{alertname="KvorumMemberStalled", alertstate="firing", severity="critical", instance="ill"}
+            value: 1
+          - labels: ALERTS{alertname="KvorumStateMemoryNearlyFull", alertstate="firing", severity="warning", instance="ill"}
+            value: 1
+
   - name: write-ahead log
     interval: 1m
     input_series:

@@ -49,6 +49,28 @@ groups:
             Writes are rejected while this member is the leader. Free space on the disk that holds wal/ (--wal-dir); the
             member then recovers automatically.
 
+      - alert: KvorumMemberStalled
+        expr: kvorum_member_stalled == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The member {{ $labels.instance }} is not syncing, applying or flushing.
+          description: >-
+            Its /readyz page names the disk. Free space on it or repair it; the member then recovers automatically. Do not
+            restart other members meanwhile.
+
+      - alert: KvorumStateMemoryNearlyFull
+        expr: kvorum_state_memory_bytes / kvorum_state_memory_limit_bytes > 0.8
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Keys, leases and users take over 80% of their memory limit on {{ $labels.instance }}.
+          description: >-
+            Writes are rejected at the limit (--state-memory-bytes). Compact the history, delete keys and compact again, or
+            restart the members with a larger heap.
+
       - alert: KvorumLogStalls
         expr: kvorum_raft_log_stalled == 1
         for: 1m

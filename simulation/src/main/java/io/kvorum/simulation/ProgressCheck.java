@@ -129,12 +129,7 @@ final class ProgressCheck {
             call(healthy, PUT);
             simulation.runFor(Duration.ofMillis(10));
         }
-        require(
-                eventually(
-                        () -> victim.consensus().logProgress().synced()
-                                >= victim.consensus().logProgress().requested(),
-                        LIMIT),
-                "it did not make room in its log");
+        require(eventually(() -> !victim.logIsFull(), LIMIT), "it did not make room in its log");
     }
 
     private void checkStall() {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -47,6 +48,12 @@ final class HostNamesIT {
     @AfterEach
     void stop() {
         members.forEach(ServerProcess::close);
+    }
+
+    /** Only the launcher passes the hosts file on. */
+    @BeforeAll
+    static void requirePackage() {
+        PackagedServer.require();
     }
 
     @Test

@@ -66,6 +66,10 @@ final class LimitedLog extends WalDecorator {
         });
     }
 
+    boolean isFull() {
+        return full;
+    }
+
     private void setFull(boolean now) {
         if (now != full) {
             full = now;

@@ -315,6 +315,11 @@ public final class SimulatedNode {
         }
     }
 
+    /** Whether the last append exceeded that limit. */
+    public boolean logIsFull() {
+        return log != null && log.isFull();
+    }
+
     /** Sets the free space that the storage's disk reports. */
     public void setStorageFreeBytes(long bytes) {
         storageFreeBytes = bytes;

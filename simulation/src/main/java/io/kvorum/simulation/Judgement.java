@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.Reply;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.simulation.client.FirstUsers;
+import io.kvorum.simulation.client.ProgressCheck;
 import io.kvorum.simulation.invariant.Recorder;
 import io.kvorum.simulation.invariant.Violations;
 import io.kvorum.simulation.node.SimulatedNode;
@@ -78,7 +79,9 @@ final class Judgement {
             List<SimulatedNode> voters = nodes.stream()
                     .filter(node -> recorder.committed().membership().voters().contains(node.id()))
                     .toList();
-            ProgressCheck.runAny(simulation, voters, users.root(), violations, coverage);
+            if (ProgressCheck.runAny(simulation, voters, users.root(), violations)) {
+                coverage.count("progress checks");
+            }
         }
     }
 

@@ -1,4 +1,4 @@
-package io.kvorum.simulation;
+package io.kvorum.simulation.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -9,7 +9,6 @@ import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.PutRequest;
-import io.kvorum.simulation.client.SimulatedUser;
 import io.kvorum.simulation.invariant.Violations;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.consensus.LogProgress;
@@ -25,7 +24,7 @@ import java.util.random.RandomGenerator;
  * Gives one member of a healthy cluster a disk problem. The others must keep serving and expiring leases, and the member must report a
  * stall and recover without a restart.
  */
-final class ProgressCheck {
+public final class ProgressCheck {
     private static final Duration HANG = Duration.ofSeconds(14);
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
@@ -34,7 +33,8 @@ final class ProgressCheck {
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("probe")).build();
 
-    enum Trouble {
+    /** The disk problems. */
+    public enum Trouble {
         LOG_HANGS,
         LOG_FULL,
         /** The log's disk is slow, and has room only if the member flushes its storage and truncates the log. */
@@ -50,7 +50,7 @@ final class ProgressCheck {
     private final SimulatedNode victim;
     private final SimulatedNode healthy;
 
-    ProgressCheck(
+    public ProgressCheck(
             Simulation simulation,
             SimulatedUser user,
             Violations violations,
@@ -65,22 +65,18 @@ final class ProgressCheck {
         this.healthy = healthy;
     }
 
-    /** Checks a random trouble, if the cluster can spare a voter and its consensus reports the progress of its log. */
-    static void runAny(
-            Simulation simulation,
-            List<SimulatedNode> voters,
-            SimulatedUser user,
-            Violations violations,
-            Coverage coverage) {
+    /** Checks a random trouble. Returns false if the cluster cannot spare a voter, or its consensus does not report its progress. */
+    public static boolean runAny(
+            Simulation simulation, List<SimulatedNode> voters, SimulatedUser user, Violations violations) {
         if (voters.size() < 3
                 || voters.stream()
                         .anyMatch(node -> node.consensus().logProgress().equals(LogProgress.IDLE))) {
-            return;
+            return false;
         }
         RandomGenerator random = simulation.random("disk trouble");
         Trouble trouble = Trouble.values()[random.nextInt(Trouble.values().length)];
         int victim = random.nextInt(voters.size());
-        coverage.count("progress checks");
+
         new ProgressCheck(
                         simulation,
                         user,
@@ -89,9 +85,10 @@ final class ProgressCheck {
                         voters.get(victim),
                         voters.get((victim + 1) % voters.size()))
                 .run();
+        return true;
     }
 
-    void run() {
+    public void run() {
         switch (trouble) {
             case LOG_HANGS -> victim.setSyncTime(HANG);
             case LOG_FULL -> victim.setLogFreeBytes(0);

@@ -46,6 +46,9 @@ final class HeapLimitIT {
             }
             for (int part = 1; part <= deletions; part++) {
                 assertThat(deleteBelow(client, part * PREFIXES / deletions)).isGreaterThan(5_000);
+                if (part == deletions / 2) {
+                    compact(client);
+                }
             }
             server.kill();
         }
@@ -102,13 +105,18 @@ final class HeapLimitIT {
                 .getDeleted();
     }
 
-    private static void compactAndWrite(ServerProcess server, GrpcClient client) {
+    private static long compact(GrpcClient client) {
         long revision = client.get("key").getHeader().getRevision();
         client.kv()
                 .compact(CompactionRequest.newBuilder()
                         .setRevision(revision)
                         .setPhysical(true)
                         .build());
+        return revision;
+    }
+
+    private static void compactAndWrite(ServerProcess server, GrpcClient client) {
+        long revision = compact(client);
         Await.until(
                 server::log,
                 () -> client.maintenance()

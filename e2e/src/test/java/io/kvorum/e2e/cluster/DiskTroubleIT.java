@@ -17,6 +17,7 @@ import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,7 +79,10 @@ public class DiskTroubleIT {
         SmallDisk disk = prepare(which, leads);
         disk.setFrozen(true);
         try {
-            awaitStall();
+            Await.until(victim::log, () -> {
+                tryPut();
+                return which.equals("log") ? !respondsAsReady() : isStalled();
+            });
             requireOthersToServe();
         } finally {
             disk.setFrozen(false);
@@ -96,6 +100,8 @@ public class DiskTroubleIT {
                 tryPut();
                 return isStalled();
             });
+            assertThat(Http.get(victim.endpoint() + "/readyz").body()).contains("the member is stalled");
+            assertThat(Http.get(victim.endpoint() + "/health").statusCode()).isEqualTo(503);
             requireOthersToServe();
             write(furtherPuts);
         } finally {
@@ -116,11 +122,16 @@ public class DiskTroubleIT {
         return which.equals("log") ? logDisk : storageDisk;
     }
 
-    private void awaitStall() {
-        Await.until(victim::log, () -> {
-            tryPut();
-            return isStalled();
-        });
+    /** A write to the log's mapped file hangs in a page fault, which stops the whole JVM at its next safepoint. */
+    private boolean respondsAsReady() {
+        try {
+            HttpURLConnection probe = (HttpURLConnection)
+                    URI.create(victim.endpoint() + "/readyz").toURL().openConnection();
+            probe.setReadTimeout(3_000);
+            return probe.getResponseCode() == 200;
+        } catch (IOException noResponse) {
+            return false;
+        }
     }
 
     private boolean isStalled() {
@@ -128,8 +139,7 @@ public class DiskTroubleIT {
     }
 
     private void requireOthersToServe() {
-        assertThat(Http.get(victim.endpoint() + "/readyz").body()).contains("the member is stalled");
-        assertThat(Http.get(victim.endpoint() + "/health").statusCode()).isEqualTo(503);
+        assertThat(respondsAsReady()).isFalse();
         cluster.leaderAmong(cluster.othersThan(victim));
         GrpcClient client = Clusters.client(healthy);
         client.lease().leaseGrant(LeaseGrantRequest.newBuilder().setTTL(2).build());

@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The numbers of etcd's rules: what the code and the documents cite stands in {@code docs/rules}. */
+/** The numbers of etcd's rules: what the code and the documents cite stands in {@code e2e/src/test/rules}. */
 final class RulesTest {
     private static final Path ROOT = Path.of("..");
-    private static final Path RULES = ROOT.resolve("docs/rules");
+    private static final Path RULES = ROOT.resolve("e2e/src/test/rules");
 
     private static final Pattern DEFINED =
             Pattern.compile("^(?:\\| |\\*\\*)([RHCVTSF]\\d+[a-z]?)(?: \\||\\*\\*)", Pattern.MULTILINE);
@@ -69,7 +69,7 @@ final class RulesTest {
             # Rules that no test names
 
             Written by `RulesTest`. Some of these rules also apply to Kvorum and are tested indirectly, by tests that do not name them.
-            [compatibility.md](../compatibility.md) lists what Kvorum supports. A range may span IDs that are not in use.
+            [compatibility.md](../../../../docs/compatibility.md) lists what Kvorum supports. A range may span IDs that are not in use.
             """);
         defined().forEach((name, rules) -> {
             long untested =
@@ -80,7 +80,7 @@ final class RulesTest {
                         .append('\n');
             }
         });
-        new GoldenFile("docs/rules/untested.md").assertSame(page.toString());
+        new GoldenFile("e2e/src/test/rules/untested.md").assertSame(page.toString());
     }
 
     /** Rules that follow one another on their page are told by the first and the last. */

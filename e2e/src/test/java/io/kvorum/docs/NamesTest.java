@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 final class NamesTest {
     private static final List<String> PAGES = List.of(
             "CONTRIBUTING.md",
-            "docs/architecture.md",
+            "docs/internals/architecture.md",
             "docs/benchmarks.md",
-            "docs/simulation.md",
+            "docs/internals/simulation.md",
             "docs/plugins/README.md",
             "docs/plugins/authenticator.md",
             "docs/plugins/client-transport.md",

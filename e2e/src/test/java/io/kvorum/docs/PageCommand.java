@@ -26,7 +26,7 @@ record PageCommand(String page, int line, boolean console, String text) {
             Pattern.DOTALL);
 
     /** Rules say what is typed into etcd's tools to see a behaviour, and tests name them. */
-    private static final String RULES = "/docs/rules/";
+    private static final String RULES = "/e2e/src/test/rules/";
 
     /** {@link TourIT} and {@link ClusterTourIT} type its blocks. */
     private static final String TOUR = "docs/tour.md";

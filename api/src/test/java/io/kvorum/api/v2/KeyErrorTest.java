@@ -16,7 +16,7 @@ class KeyErrorTest {
     @Test
     void numbersAndTexts() throws Exception {
         Map<Integer, String> table = new TreeMap<>();
-        ROW.matcher(Files.readString(Path.of("../docs/rules/v2.md")))
+        ROW.matcher(Files.readString(Path.of("../e2e/src/test/rules/v2.md")))
                 .results()
                 .forEach(row -> table.put(Integer.parseInt(row.group(1)), row.group(2)));
         Map<Integer, String> errors = new TreeMap<>();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table in {@code docs/cluster.md}. The applicant is member 1; a peer with a + is listed only in {@code --join}. */
+/** The table in {@code docs/internals/cluster.md}. The applicant is member 1; a peer with a + is listed only in {@code --join}. */
 final class EntryRulesTest {
 
     private static final long CLUSTER = 7;

@@ -40,6 +40,7 @@ nav:
   - Java: [client.md, recipes.md, testing.md, spring-boot.md, embedding.md]
   - HTTP, Go, Python: http.md
   - Operations:
+      - production.md
       - operations.md
       - cluster.md
       - kubernetes.md

@@ -25,19 +25,15 @@ record PageCommand(String page, int line, boolean console, String text) {
                     + "|kubectl|systemctl|nc|redis-cli|micromamba|apt-get|ulimit|\\.ci/run|(?:benchmarks|simulation|distribution/target)/\\S+)\\s.+)",
             Pattern.DOTALL);
 
-    /** Rules say what is typed into etcd's tools to see a behaviour, and tests name them. */
-    private static final String RULES = "/e2e/src/test/rules/";
-
-    /** {@link TourIT} and {@link ClusterTourIT} type its blocks. */
-    private static final String TOUR = "docs/tour.md";
+    /** {@link TourIT}, {@link ClusterTourIT} and {@link ProductionIT} run the blocks of these pages. */
+    private static final Set<String> WALKTHROUGHS = Set.of("docs/tour.md", "docs/production.md");
 
     /** Written by the programs themselves: how their commands are used, with names in place of what one types. */
     private static final Set<String> REFERENCES = Set.of("commands.md", "kvorumutl.md");
 
-    /** All of all pages, in their order, but for the blocks of the tour, which has tests of its own. */
+    /** All of all pages, in their order, but for the blocks of the walkthroughs, which have tests of their own. */
     static List<PageCommand> all() {
         return Page.all().stream()
-                .filter(page -> !page.file().toString().replace('\\', '/').contains(RULES))
                 .filter(page -> !REFERENCES.contains(page.file().getFileName().toString()))
                 .flatMap(
                         page -> Stream.concat(blocks(page), inline(page)).sorted((one, other) -> one.line - other.line))
@@ -46,7 +42,7 @@ record PageCommand(String page, int line, boolean console, String text) {
 
     private static Stream<PageCommand> blocks(Page page) {
         List<PageCommand> found = new ArrayList<>();
-        if (page.file().endsWith(TOUR)) {
+        if (WALKTHROUGHS.stream().anyMatch(page.file()::endsWith)) {
             return found.stream();
         }
         Matcher block = BLOCK.matcher(page.text());

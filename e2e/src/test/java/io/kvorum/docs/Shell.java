@@ -26,10 +26,10 @@ final class Shell {
             Pattern.compile("(etcdctl|etcdutl|curl|openssl|promtool|jcmd|timeout|grep|taskset): command not found");
 
     private static final Pattern OTHER_RELEASE = Pattern.compile("unknown command \"[^\"]+\" for \"etcdctl\"");
-    private static final String LIMIT_SECONDS = "90";
 
     private final Path directory;
     private final Map<String, String> variables = new HashMap<>();
+    private int timeoutSeconds = 90;
 
     Shell(Path directory) {
         this.directory = directory;
@@ -37,6 +37,11 @@ final class Shell {
 
     Shell variable(String name, String value) {
         variables.put(name, value);
+        return this;
+    }
+
+    Shell timeoutSeconds(int seconds) {
+        timeoutSeconds = seconds;
         return this;
     }
 
@@ -64,7 +69,7 @@ final class Shell {
     private String run(String script) {
         try {
             Path output = directory.resolve("output.txt");
-            ProcessBuilder shell = new ProcessBuilder("timeout", LIMIT_SECONDS, "bash", "-c", script)
+            ProcessBuilder shell = new ProcessBuilder("timeout", Integer.toString(timeoutSeconds), "bash", "-c", script)
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());

@@ -60,7 +60,6 @@ nav:
       - Monitoring: [monitoring/README.md, monitoring/etcd-rules.md]
   - Migration: [migration.md, compatibility.md]
   - Extending:
-      - architecture.md
       - Plug-ins:
           - plugins/README.md
           - plugins/report.md
@@ -74,16 +73,12 @@ nav:
           - plugins/exporter.md
       - custom-server.md
       - spi-policy.md
-  - Research:
-      - simulation.md
-      - benchmarks.md
-      - etcd's behaviour:
-          - rules/README.md
-          - rules/behaviour.md
-          - rules/scenarios.md
-          - rules/configuration.md
-          - rules/http.md
-          - rules/v2.md
-          - rules/tools.md
-          - rules/snapshot-file.md
-          - rules/untested.md
+  - Benchmarks: benchmarks.md
+  - Internals:
+      - internals/architecture.md
+      - internals/cluster.md
+      - internals/storage.md
+      - internals/archive.md
+      - internals/http2.md
+      - internals/jvm.md
+      - internals/simulation.md

@@ -3,12 +3,24 @@
 import logging
 from pathlib import Path
 
-# Former address: current address. Both are in the site's top folder.
+RULES = ["index", "behaviour", "configuration", "http", "scenarios", "snapshot-file", "tools", "untested", "v2"]
+
+# Former address: current address. Text that has left the site leads to the page that says where it is.
 MOVED = {
+    "architecture.html": "internals/architecture.html",
     "archive-s3.html": "archive.html#s3",
-    "kubernetes-benchmark.html": "benchmarks.html#running-the-kubernetes-benchmark",
+    "archive.html#format": "internals/archive.html#format",
+    "archive.html#other-stores": "internals/archive.html#other-stores",
+    "data.html#checkpoint-of-the-key-index": "internals/storage.html#checkpoint-of-the-key-index",
+    "data.html#free-space-in-the-btree": "internals/storage.html#free-space-in-the-btree",
+    "data.html#slow-disks": "internals/cluster.html#slow-disks",
+    "kubernetes-benchmark.html": "benchmarks.html",
     "languages.html": "http.html#other-languages",
+    "postgresql.html#other-journals": "internals/cluster.html#other-journals",
     "recovery.html#founding-a-cluster": "cluster.html#founding-a-cluster",
+    "security.html#http2-limits": "internals/http2.html#http2-limits",
+    "simulation.html": "internals/simulation.html",
+    **{f"rules/{page}.html": "compatibility.html" for page in RULES},
 }
 
 # A section keeps its anchor when its page is merged, so the visitor's anchor takes precedence.
@@ -31,11 +43,13 @@ def on_post_build(config):
             log.warning("cannot redirect %s to %s: the first still exists, or the second does not", source, target)
             continue
         page, _, anchor = source.partition("#")
+        target = "../" * page.count("/") + target
         if anchor:
             script = f'<script>if (location.hash === "#{anchor}") location.replace("{target}")</script>'
             html = (site / page).read_text("utf-8").replace("</head>", script + "</head>", 1)
         else:
             html = MERGED_PAGE.format(page=target.partition("#")[0], target=target)
+        (site / page).parent.mkdir(exist_ok=True)
         (site / page).write_text(html, "utf-8")
 
 

@@ -25,10 +25,13 @@ final class LinksTest {
     private static final Pattern PAGE_NAMED = Pattern.compile("\\bdocs/[\\w/-]+\\.md\\b");
 
     @Test
-    void everyLinkOfAPageLeadsToAFileAndAHeading() {
+    void everyLinkOfAPageLeadsToAFileAndAHeading() throws IOException {
         List<String> broken = new ArrayList<>();
         List<Page> pages = new ArrayList<>(Page.all());
         pages.add(Page.of("distribution/src/main/chart/README.md"));
+        try (Stream<Path> rules = Files.list(Path.of("src/test/rules"))) {
+            rules.forEach(file -> pages.add(Page.of("e2e/" + file)));
+        }
         for (Page page : pages) {
             LINK.matcher(CODE.matcher(page.text()).replaceAll("")).results().forEach(link -> {
                 Path target =

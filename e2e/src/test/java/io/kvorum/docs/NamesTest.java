@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 final class NamesTest {
     private static final List<String> PAGES = List.of(
             "CONTRIBUTING.md",
+            "benchmarks/README.md",
             "docs/internals/architecture.md",
             "docs/benchmarks.md",
             "docs/internals/simulation.md",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.api.answer.RangeAnswer;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.spi.MemberId;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,5 +68,26 @@ final class FailoverSimulationTest {
     private static void hint(ThreeMembers cluster, int follower) {
         cluster.network.hintGone(
                 cluster.nodes.get(0).id(), cluster.nodes.get(follower).id());
+    }
+
+    @Test
+    void aWriteThatASnapshotMayContainIsNotRepeated() {
+        ThreeMembers cluster = new ThreeMembers(1, DefaultParts.raft());
+        MemberId deaf = cluster.nodes.get(1).id();
+        cluster.network.cut(cluster.nodes.get(0).id(), deaf);
+        cluster.network.cut(cluster.nodes.get(2).id(), deaf);
+        CompletableFuture<?> unseen = cluster.send(1, PUT);
+        for (int i = 0; i < 200; i++) {
+            cluster.call(0, PUT);
+        }
+        cluster.nodes.get(0).consensus().transferLeadership(cluster.nodes.get(2).id());
+        cluster.simulation.runFor(Duration.ofMillis(100));
+        cluster.network.heal();
+        cluster.simulation.runFor(Duration.ofSeconds(2));
+        cluster.call(1, PUT);
+        cluster.simulation.runFor(Duration.ofSeconds(8));
+
+        assertThat(unseen).isCompletedExceptionally();
+        assertThat(cluster.<RangeAnswer>call(1, READ).header().revision()).isEqualTo(203);
     }
 }

@@ -18,6 +18,7 @@ import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

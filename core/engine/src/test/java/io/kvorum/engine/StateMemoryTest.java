@@ -1,0 +1,123 @@
+package io.kvorum.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kvorum.api.Auth;
+import io.kvorum.api.Kv;
+import io.kvorum.api.Lease;
+import io.kvorum.api.Maintenance;
+import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
+import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.StatusRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.config.Limits;
+import java.time.Duration;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Member 3 has little heap, and clients use member 1. */
+final class StateMemoryTest {
+    private static final int LIMIT = 100_000;
+    private static final String FULL = "memory limit of member 3";
+
+    private final EngineWorld world =
+            EngineWorld.of(3, config -> config.member().id().value() == 3 ? withLimit(config) : config);
+    private final Kv kv = world.node(1).service(Kv.class);
+    private final Lease leases = world.node(1).service(Lease.class);
+
+    private static EngineConfig withLimit(EngineConfig config) {
+        return new EngineConfig(
+                config.member(),
+                config.timing(),
+                new Limits(1 << 20, 128, Limits.NO_QUOTA, 0, LIMIT),
+                config.compaction(),
+                config.reconfiguration(),
+                config.authentication(),
+                config.upkeep());
+    }
+
+    @BeforeEach
+    void exchangeLimits() {
+        world.run(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void writesResumeAfterADeletionAndACompaction() {
+        fill(i -> put(i + "x".repeat(1_000)));
+        assertThat(world.call(world.node(1).service(Maintenance.class)::status, StatusRequest.getDefaultInstance())
+                        .getErrorsList())
+                .singleElement()
+                .asString()
+                .contains(FULL);
+
+        long revision = world.call(kv::deleteRange, range("0", "a")).header().revision();
+        world.call(
+                kv::compact,
+                CompactionRequest.newBuilder().setRevision(revision).build());
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(put("again")).isEqualTo(revision + 1);
+    }
+
+    @Test
+    void aStoppedMemberRestrictsNoOther() {
+        fill(i -> world.call(
+                leases::grant, LeaseGrantRequest.newBuilder().setTTL(3_600).build()));
+        world.node(3).runtime().crash();
+        world.run(Duration.ofSeconds(8));
+        assertThat(put("key")).isEqualTo(2);
+    }
+
+    @Test
+    void rolesCountTowardsTheLimit() {
+        fill(i -> world.call(
+                world.node(1).service(Auth.class)::roleAdd,
+                AuthRoleAddRequest.newBuilder().setName(i + "x".repeat(200)).build()));
+    }
+
+    @Test
+    void theDeletionsOfATransactionCountTogetherAndEachKeyOnce() {
+        IntStream.range(100, 400).forEach(i -> put(Integer.toString(i)));
+        assertThatThrownBy(() -> deleteBoth(range("1", "3"), range("3", "4")))
+                .hasMessageContaining("delete ranges of fewer than");
+        deleteBoth(range("1", "3"), range("1", "3"));
+        assertThat(world.call(kv::deleteRange, range("1", "4")).deleted()).isEqualTo(100);
+    }
+
+    private void deleteBoth(DeleteRangeRequest first, DeleteRangeRequest nested) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().setRequestDeleteRange(first);
+        txn.addSuccessBuilder().getRequestTxnBuilder().addSuccessBuilder().setRequestDeleteRange(nested);
+        world.call(kv::txn, txn.build());
+    }
+
+    private void fill(IntConsumer write) {
+        assertThatThrownBy(() -> IntStream.range(0, 1_000).forEach(i -> {
+                    write.accept(i);
+                    world.run(Duration.ofMillis(50));
+                }))
+                .hasMessageContaining(FULL);
+    }
+
+    private long put(String key) {
+        return world.call(
+                        kv::put,
+                        PutRequest.newBuilder().setKey(EngineWorld.bytes(key)).build())
+                .header()
+                .revision();
+    }
+
+    private static DeleteRangeRequest range(String from, String to) {
+        return DeleteRangeRequest.newBuilder()
+                .setKey(EngineWorld.bytes(from))
+                .setRangeEnd(EngineWorld.bytes(to))
+                .build();
+    }
+}

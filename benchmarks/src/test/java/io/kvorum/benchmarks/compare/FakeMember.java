@@ -25,6 +25,8 @@ final class FakeMember {
     static List<String> command() {
         return List.of(
                 ProcessHandle.current().info().command().orElse("java"),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 FakeMember.class.getName(),

@@ -193,4 +193,18 @@ class PeerConnectionsTest {
                     .hasMessageContaining("in use");
         }
     }
+
+    @Test
+    void aMemberIsReportedGoneOnlyAfterItHasStopped() {
+        try (TestMember one = TestMember.started(1, urlOne)) {
+            one.transport.setPeers(TestMember.membership(urlOne, urlTwo));
+            try (TestMember two = TestMember.started(2, urlTwo)) {
+                two.transport.setPeers(TestMember.membership(urlOne, urlTwo));
+                one.sendUntilHeard(two, "hello");
+                two.sendUntilHeard(one, "hello");
+                assertThat(one.gone).isEmpty();
+            }
+            Conditions.await(() -> one.gone.contains(new MemberId(2)));
+        }
+    }
 }

@@ -34,6 +34,7 @@ final class TestMember implements AutoCloseable, PeerReceiver {
     final List<String> heard = new CopyOnWriteArrayList<>();
     final List<PeerRefusal> refusals = new CopyOnWriteArrayList<>();
     final List<String> offers = new CopyOnWriteArrayList<>();
+    final List<MemberId> gone = new CopyOnWriteArrayList<>();
     final MemberId id;
     final PeerTransport transport;
     volatile Supplier<SnapshotSink> sinks = () -> null;
@@ -180,5 +181,10 @@ final class TestMember implements AutoCloseable, PeerReceiver {
     public void close() {
         transport.close();
         runtime.close();
+    }
+
+    @Override
+    public void onPeerGone(MemberId member) {
+        gone.add(member);
     }
 }

@@ -2,6 +2,7 @@ package io.kvorum.simulation;
 
 import io.kvorum.simulation.WrongParts.LogRecord;
 import io.kvorum.simulation.part.PeerDecorator;
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.ConsensusContext;
@@ -56,6 +57,12 @@ final class PlantedMembershipBugs {
     private static PeerTransport immovable(PeerTransport peers) {
         Map<MemberId, List<String>> first = new TreeMap<>();
         return new PeerDecorator(peers) {
+            /** Any message would tell the others the new address, and so hide the bug. */
+            @Override
+            protected Bytes outgoing(String channel, MemberId to, Bytes message) {
+                return channel.equals("progress") ? null : message;
+            }
+
             @Override
             public void setPeers(Membership membership) {
                 super.setPeers(new Membership(

@@ -202,4 +202,17 @@ final class ProgressSimulationTest {
     private static void leaveFree(ThreeMembers cluster, int bytes) {
         cluster.nodes.forEach(node -> node.disk().setCapacity(node.disk().used() + bytes));
     }
+
+    @Test
+    void theFirstSyncMayTakeLonger() {
+        ThreeMembers cluster = new ThreeMembers(1, DefaultParts.raft());
+        SimulatedNode node = cluster.nodes.get(1);
+        node.crash(CrashLoss.NOTHING);
+        node.setSyncTime(MINUTE);
+        node.start();
+        cluster.simulation.runFor(Duration.ofSeconds(10));
+        assertThat(node.runtime().metrics().gauge("kvorum_member_stalled")).isZero();
+        cluster.simulation.runFor(Duration.ofSeconds(10));
+        assertThat(node.runtime().metrics().gauge("kvorum_member_stalled")).isOne();
+    }
 }

@@ -167,7 +167,7 @@ public final class ProgressMonitor implements Component {
             slowUntil = ticks + SLOW_TICKS;
         }
         Optional<String> before = stall;
-        stall = describeStall(log.lacksSpace(), storageFull);
+        stall = describeStall(log, storageFull);
         if (stall.isPresent() && before.isEmpty()) {
             LOG.warn("this member is stalled and reports that it is not ready: {}", stall.get());
         } else if (stall.isEmpty() && before.isPresent()) {
@@ -175,13 +175,14 @@ public final class ProgressMonitor implements Component {
         }
     }
 
-    private Optional<String> describeStall(boolean logFull, boolean storageFull) {
+    private Optional<String> describeStall(LogProgress log, boolean storageFull) {
         // First, because on a small machine a blocked apply lane can also hold the log's thread.
         if (apply.isStalled()) {
             return Optional.of("no entries are being applied; " + remedy(storageFull, "storage"));
         }
-        if (sync.isStalled()) {
-            return Optional.of("the log completes no sync; " + remedy(logFull, "log"));
+        // Before its first sync, the log creates files and loads classes.
+        if (sync.isStalled() && (log.synced() > 0 || sync.waitingTicks() >= FLUSH_STALLED_TICKS)) {
+            return Optional.of("the log completes no sync; " + remedy(log.lacksSpace(), "log"));
         }
         return flush.isStalled()
                 ? Optional.of("the storage completes no flush; " + remedy(storageFull, "storage"))

@@ -1,11 +1,11 @@
 package io.kvorum.tls;
 
+import io.kvorum.formats.KeyPairs;
 import io.kvorum.spi.tls.TlsCredentials;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Date;
@@ -80,8 +80,8 @@ final class CredentialsReader {
             return Optional.empty();
         }
         X509Certificate first = chain.get().get(0);
-        if (!belongTogether(key.get(), first)) {
-            boolean later = chain.get().stream().anyMatch(other -> belongTogether(key.get(), other));
+        if (!KeyPairs.belongTogether(key.get(), first)) {
+            boolean later = chain.get().stream().anyMatch(other -> KeyPairs.belongTogether(key.get(), other));
             problems.add(
                     later
                             ? files.certificate() + " has the certificate that matches the key after that of "
@@ -111,28 +111,6 @@ final class CredentialsReader {
             warnings.add("the certificate in " + file + " is not valid before "
                     + certificate.getNotBefore().toInstant()
                     + ": clients and peers will reject it until then");
-        }
-    }
-
-    /** Whether the certificate's key confirms what the private key signs. */
-    private static boolean belongTogether(PrivateKey key, X509Certificate certificate) {
-        String algorithm = switch (key.getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC" -> "SHA256withECDSA";
-            default -> key.getAlgorithm();
-        };
-        try {
-            byte[] text = certificate.getEncoded();
-            Signature signer = Signature.getInstance(algorithm);
-            signer.initSign(key);
-            signer.update(text);
-            byte[] signature = signer.sign();
-            Signature verifier = Signature.getInstance(algorithm);
-            verifier.initVerify(certificate.getPublicKey());
-            verifier.update(text);
-            return verifier.verify(signature);
-        } catch (GeneralSecurityException different) {
-            return false;
         }
     }
 

@@ -264,4 +264,11 @@ final class ConfigFileTest {
                 .asString()
                 .startsWith("unknown setting initial_cluster");
     }
+
+    @Test
+    void aMisplacedFlagAndASplitListItemAreReported() throws IOException {
+        assertThat(read("client-cert-auth: true⏎host-whitelist: ['a, b', c]").warnings())
+                .anyMatch(warning -> warning.endsWith("it is client-transport-security.client-cert-auth"))
+                .anyMatch(warning -> warning.endsWith("read as several items"));
+    }
 }

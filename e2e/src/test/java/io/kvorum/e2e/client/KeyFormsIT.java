@@ -1,11 +1,13 @@
 package io.kvorum.e2e.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
 import io.kvorum.e2e.Programs;
 import io.kvorum.server.process.EmbeddedServers;
+import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server and the client both use the same files, as OpenSSL writes them and as editors save them. */
@@ -77,5 +80,22 @@ final class KeyFormsIT {
         try (ChildProcess openssl = ChildProcess.start(command, directory, directory.resolve("log"), Map.of())) {
             assertThat(openssl.exitStatus()).as(openssl::log).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ec -in key.pem -aes128 -passout pass:secret, encrypted keys",
+        "ecparam -genkey -name prime256v1, does not match"
+    })
+    void theClientExplainsAnUnusableKey(String generate, String message) {
+        openssl("ecparam -genkey -name prime256v1 -out key.pem");
+        openssl("req -x509 -key key.pem -subj /CN=both -out cert.pem");
+        openssl(generate + " -out other.pem");
+        assertThatThrownBy(() -> EtcdClient.to(List.of("https://127.0.0.1:" + ServerProcess.freePort()))
+                        .tls(TlsOptions.usual()
+                                .withCertificate(directory.resolve("cert.pem"), directory.resolve("other.pem")))
+                        .build()
+                        .close())
+                .hasMessageContaining(message);
     }
 }

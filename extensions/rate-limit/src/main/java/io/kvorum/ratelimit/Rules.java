@@ -23,6 +23,10 @@ record Rules(String text, List<Limit> limits) {
     /** Wildcards, regular expressions, variables, separators, quotes and invisible characters. */
     private static final Pattern SUSPECT = Pattern.compile("[*?^$\\[{<|;\"'`\\p{Pi}\\p{Pf}\\p{Cf}\\p{Zs}]");
 
+    /** A user or prefix between two rates, as when each rule has its own line but no comma. */
+    private static final Pattern MERGED = Pattern.compile(
+            "(?i)(?:reads|writes|watches)=[^\\s,]+\\s+((?:user|prefix)=[^\\s,]+)[^,]*\\s(?:reads|writes|watches)=");
+
     /** @throws IllegalArgumentException naming the rule and its mistake */
     static Rules parse(String text) {
         List<Limit> limits = new ArrayList<>();
@@ -55,6 +59,10 @@ record Rules(String text, List<Limit> limits) {
                                 + escaped + " if it is intended");
             }
         }
+        MERGED.matcher(text)
+                .results()
+                .forEach(merged -> warnings.add("--rate-limits: " + merged.group(1)
+                        + " also restricts the rates before it; if it begins a new rule, put a comma in front of it"));
         return warnings;
     }
 

@@ -85,4 +85,15 @@ final class RulesTest {
                         .warnings())
                 .isEmpty();
     }
+
+    @Test
+    void rulesWithoutACommaBetweenThemCauseAWarning() {
+        assertThat(Rules.parse("prefix=/a/ writes=1/h\nuser=ci reads=1/s").warnings())
+                .singleElement()
+                .asString()
+                .contains("user=ci", "comma");
+        assertThat(Rules.parse("writes=1/h prefix=/a/,\nuser=ci\nreads=1/s writes=1/s")
+                        .warnings())
+                .isEmpty();
+    }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.client.http2;
 
+import io.kvorum.formats.KeyPairs;
 import io.kvorum.formats.PemText;
 import io.kvorum.formats.PemText.Block;
 import io.kvorum.formats.Pkcs8;
@@ -50,7 +51,7 @@ public final class PemFiles {
         }
         try {
             KeyStore store = emptyStore();
-            PrivateKey own = key(key, chain.get(0).getPublicKey());
+            PrivateKey own = key(key, chain.get(0));
             store.setKeyEntry("own", own, new char[0], chain.toArray(Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
             factory.init(store, new char[0]);
@@ -89,19 +90,34 @@ public final class PemFiles {
         try {
             return PemText.of(Files.readAllBytes(file)).blocks().stream()
                     .filter(wanted)
-                    .map(Block::content)
+                    .map(PemFiles::content)
                     .toList();
         } catch (IllegalArgumentException damaged) {
             throw new IOException(damaged.getMessage(), damaged);
         }
     }
 
-    private static PrivateKey key(Path file, PublicKey publicKey) throws GeneralSecurityException, IOException {
+    private static PrivateKey key(Path file, Certificate certificate) throws GeneralSecurityException, IOException {
+        PublicKey publicKey = certificate.getPublicKey();
         List<byte[]> blocks = blocks(file, Block::isPrivateKey);
         if (blocks.isEmpty()) {
             throw new IOException("no PRIVATE KEY block found");
         }
-        return KeyFactory.getInstance(publicKey.getAlgorithm())
-                .generatePrivate(new PKCS8EncodedKeySpec(Pkcs8.of(blocks.get(0), publicKey)));
+        PrivateKey key = KeyFactory.getInstance(publicKey.getAlgorithm())
+                .generatePrivate(new PKCS8EncodedKeySpec(Pkcs8.of(
+                        blocks.get(0),
+                        publicKey))); // A signature with an RSASSA-PSS key needs parameters, which only the handshake
+        // supplies.
+        if (!key.getAlgorithm().equals("RSASSA-PSS") && !KeyPairs.belongTogether(key, certificate)) {
+            throw new IOException("the private key does not match the certificate");
+        }
+        return key;
+    }
+
+    private static byte[] content(Block block) {
+        if (block.isEncrypted()) {
+            throw new IllegalArgumentException("encrypted keys are not supported; save the key without a password");
+        }
+        return block.content();
     }
 }

@@ -19,6 +19,7 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /** Settings from a file in YAML, or JSON, which is YAML (C4, C5). Blocks are joined by dots: {@code block.key}. */
 public final class ConfigFile {
@@ -92,6 +93,10 @@ public final class ConfigFile {
             Optional<String> setting = settingName(fileKey, catalog).or(() -> settingName(lowerCase, catalog));
             if (setting.isPresent() && FileValue.isFlat(node)) {
                 FileValue value = FileValue.of(node);
+                if (node instanceof SequenceNode && value.hasComma()) {
+                    findings.warn(fileKey + " in " + name + " (line " + line
+                            + ") has a list item with a comma, which is read as several items");
+                }
                 text(setting.get(), value, line, catalog, findings).ifPresent(text -> {
                     String former = catalog.isText(setting.get()) ? value.formerText() : text;
                     given.put(
@@ -109,10 +114,18 @@ public final class ConfigFile {
                                 + " must be a mapping; write its settings below it as indented \"name: value\" lines, without dashes");
             } else {
                 findings.warn("unknown setting " + InvisibleCharacters.shown(fileKey) + " in " + name + " is ignored"
-                        + (catalog.knows(fileKey) ? "; it is available only as a flag" : catalog.hint(fileKey)));
+                        + (catalog.knows(fileKey) ? placeOfFlag(fileKey, catalog) : catalog.hint(fileKey)));
             }
         });
         return given;
+    }
+
+    private static String placeOfFlag(String flag, SettingCatalog catalog) {
+        return catalog.table()
+                .find(flag)
+                .flatMap(setting -> setting.fileKey())
+                .map(key -> "; in the file, it is " + key)
+                .orElse("; it is available only as a flag");
     }
 
     private static boolean isBlock(String fileKey, SettingCatalog catalog) {

@@ -46,6 +46,10 @@ record FileValue(List<ScalarNode> parts) {
         return parts.stream().map(ScalarNode::getValue).collect(Collectors.joining(","));
     }
 
+    boolean hasComma() {
+        return parts.stream().anyMatch(part -> part.getValue().contains(","));
+    }
+
     /** The value for an integer setting. */
     String number() {
         String text = text();

@@ -1,10 +1,12 @@
 package io.kvorum.formats;
 
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.naming.Context;
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
@@ -50,5 +52,12 @@ public record SrvRecord(int priority, int weight, int port, String target) {
         String[] fields = text.split(" ");
         return new SrvRecord(
                 Integer.parseInt(fields[0]), Integer.parseInt(fields[1]), Integer.parseInt(fields[2]), fields[3]);
+    }
+
+    /** The innermost reason for a failed lookup. Newer JDKs report a timeout without a message. */
+    public static String reasonOf(NamingException failure) {
+        Throwable cause = failure.getRootCause() == null ? failure : failure.getRootCause();
+        return Objects.requireNonNullElse(
+                cause.getMessage(), cause instanceof SocketTimeoutException ? "Receive timed out" : cause.toString());
     }
 }

@@ -40,8 +40,8 @@ public final class DnsDiscovery {
             add(found, "http://", "_etcd-client" + end);
         } catch (NamingException failure) {
             if (found.isEmpty()) {
-                Throwable cause = failure.getRootCause() == null ? failure : failure.getRootCause();
-                throw EtcdException.unreached("lookup of " + domain + ": " + cause.getMessage(), failure);
+
+                throw EtcdException.unreached("lookup of " + domain + ": " + SrvRecord.reasonOf(failure), failure);
             }
         }
         if (found.isEmpty()) {

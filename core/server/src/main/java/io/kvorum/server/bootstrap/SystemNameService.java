@@ -128,9 +128,7 @@ public final class SystemNameService implements NameService {
                     .map(record -> new Service(record.target(), record.port()))
                     .toList();
         } catch (NamingException failure) {
-            String cause = failure.getRootCause() == null
-                    ? ""
-                    : " (" + failure.getRootCause().getMessage() + ")";
+            String cause = failure.getRootCause() == null ? "" : " (" + SrvRecord.reasonOf(failure) + ")";
             UnknownHostException unknown =
                     new UnknownHostException("lookup " + name + ": " + failure.getMessage() + cause);
             unknown.initCause(failure);

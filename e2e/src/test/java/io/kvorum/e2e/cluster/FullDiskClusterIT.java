@@ -103,9 +103,9 @@ final class FullDiskClusterIT {
         TestMember full = withSmallLog();
         cluster.transferLeadership(cluster.member(3));
         long pid = full.process().pid();
-        int saidBefore = said(full, LACK);
-        int waitsBefore = said(full, WAITS);
-        logDisk.fill();
+        exhaustLogDisk(full);
+        int saidBefore = said(full, OVER);
+        int waitsBefore = said(full, "the write-ahead log has space again");
         // As long as there is room in the segments that it has, a follower goes on.
         load.putLargeUntil("a follower that has no room for what the others have", () -> isStuck(full, waitsBefore));
         load.putLargeUntil(
@@ -130,8 +130,8 @@ final class FullDiskClusterIT {
         TestMember full = withSmallLog();
         cluster.transferLeadership(full);
         long pid = full.process().pid();
-        int saidBefore = said(full, LACK);
-        logDisk.fill();
+        exhaustLogDisk(full);
+        int saidBefore = said(full, OVER);
         load.putLargeUntil("a leader that has no room and leads no more", () -> lacksSpace(full) && !full.leads());
         injected.note("a full disk below the log of the leader " + full.name());
         load.awaitProgress("while the log of the former leader was full");
@@ -148,8 +148,10 @@ final class FullDiskClusterIT {
         TestMember full = withSmallData();
         cluster.transferLeadership(leads ? full : cluster.member(3));
         long pid = full.process().pid();
-        dataDisk.fill();
-        load.putLargeUntil("a member that has no room and does not lead", () -> lacksSpace(full) && !full.leads());
+        load.putLargeUntil("a member that has no room and does not lead", () -> {
+            dataDisk.fill();
+            return lacksSpace(full) && !full.leads();
+        });
         injected.note("a full disk below the data of " + full.name());
         load.awaitProgress("while the data of a member had no room");
         dataDisk.makeRoom();
@@ -158,6 +160,15 @@ final class FullDiskClusterIT {
         Await.until(LIMIT, () -> "progress in\n" + full.log(), () -> hasApplied(full, applied) && !lacksSpace(full));
         assertThat(said(full, STOPS)).isZero();
         assertThat(full.process().pid()).isEqualTo(pid);
+    }
+
+    /** A member makes room by truncating its log, so the disk is filled again until too few segments are left for that. */
+    private void exhaustLogDisk(TestMember member) {
+        load.putLargeUntil("a log that cannot make room", () -> {
+            logDisk.fill();
+            String[] segments = logDisk.root().resolve("wal").toFile().list((parent, name) -> name.startsWith("seg"));
+            return segments.length <= 2 && logDisk.freeBytes() < 1 << 20 && lacksSpace(member);
+        });
     }
 
     private void showsLack(TestMember full, int saidBefore) {

@@ -74,6 +74,10 @@ public final class SurfaceComparison {
             return;
         }
         addBreaks(name, type.getSuperclass());
+        if (isNew(type)) {
+            // No program extends a new class. From Java 21 on, japicmp reports this for any new list.
+            breaks.remove(name + ": method abstract added in implemented interface");
+        }
         type.getInterfaces()
                 .forEach(parent -> addBreaks(name + " implements " + parent.getFullyQualifiedName(), parent));
         type.getFields().forEach(field -> add(name + "." + field.getName(), field, field));

@@ -28,6 +28,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.SnapshotSource;
 import io.kvorum.tck.sim.RecordedMetrics;
 import io.kvorum.tck.sim.disk.CrashLoss;
+import io.kvorum.tck.sim.disk.SimulatedWalFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -214,5 +215,24 @@ final class ProgressSimulationTest {
         assertThat(node.runtime().metrics().gauge("kvorum_member_stalled")).isZero();
         cluster.simulation.runFor(Duration.ofSeconds(10));
         assertThat(node.runtime().metrics().gauge("kvorum_member_stalled")).isOne();
+    }
+
+    /** A full log is truncated before the record that says so is written. */
+    @Test
+    void aMemberRestartsAtAnyMomentOfMakingRoom() {
+        ThreeMembers cluster =
+                new ThreeMembers(1, DefaultParts.raft().withWal(disk -> new SimulatedWalFactory(disk, 256)));
+        SimulatedNode follower = cluster.nodes.get(1);
+        for (int milliseconds = 0; milliseconds < 300; milliseconds += 10) {
+            follower.setLogFreeBytes(2_000);
+            while (!follower.logIsFull()) {
+                cluster.call(0, ThreeMembers.put(100));
+            }
+            follower.setLogFreeBytes(0);
+            cluster.simulation.runFor(Duration.ofMillis(milliseconds));
+            follower.crash(CrashLoss.RANDOM);
+            follower.start();
+            assertThat(cluster.simulation.runUntil(follower::isServing, MINUTE)).isTrue();
+        }
     }
 }

@@ -74,6 +74,7 @@ final class ThreeMembers {
     }
 
     /** Runs the simulation until the request has succeeded. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the request determines the type, as in Services.call
     <A> A call(int node, Message request) {
         CompletableFuture<A> response = send(node, request);
         assertThat(simulation.runUntil(response::isDone, Duration.ofSeconds(10)))

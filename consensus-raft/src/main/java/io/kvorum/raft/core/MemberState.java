@@ -259,7 +259,7 @@ final class MemberState {
         return learner;
     }
 
-    /** A number of ticks in [electionTicks, 2 × electionTicks), so that members rarely campaign together. */
+    /** A number of ticks in [electionTicks, 2 × electionTicks); random, unless a pre-vote will order the candidates. */
     int drawElectionTimeout() {
         if (settings.preVote() && leader.isPresent()) {
             // The followers lose their leader at the same time, and PreCandidate decides which of them runs.

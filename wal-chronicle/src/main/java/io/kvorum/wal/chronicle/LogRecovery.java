@@ -205,9 +205,14 @@ final class LogRecovery {
     }
 
     /** Each start appends to a new segment, so the preallocated rest of the old ones will never be used. */
-    private void trimKept() throws IOException {
+    private void trimKept() {
         for (int i = 0; i < kept.size(); i++) {
-            kept.get(i).file().trim(ends.get(i) + DocumentFrame.LENGTH_BYTES);
+            try {
+                kept.get(i).file().trim(ends.get(i) + DocumentFrame.LENGTH_BYTES);
+            } catch (IOException failure) {
+                // Truncation itself can need space, if the file shares its blocks. The next start tries again.
+                LOG.info("cannot free the unused space of log segment {}: {}", kept.get(i), failure.getMessage());
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageDecorator;
@@ -204,6 +205,12 @@ class PlantedBugTest {
             @Override
             public Optional<StorageBackend> view(Config config, StorageContext context) {
                 return factory.view(config, context).map(wrong);
+            }
+
+            @Override
+            public Optional<RescuedStorage> rescue(
+                    Config config, StorageContext context, RescuedStorage.RowFormats formats) {
+                return factory.rescue(config, context, formats);
             }
         };
     }

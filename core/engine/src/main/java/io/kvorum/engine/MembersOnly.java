@@ -34,6 +34,11 @@ record MembersOnly(PeerReceiver receiver, ClusterState cluster) implements PeerR
         return receiver.onSnapshot(from, head);
     }
 
+    @Override
+    public void onPeerGone(MemberId member) {
+        receiver.onPeerGone(member);
+    }
+
     private boolean isMember(MemberId id) {
         return cluster.view().find(id).isPresent();
     }

@@ -2,6 +2,7 @@ package io.kvorum.simulation.node;
 
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageFactory;
@@ -48,6 +49,11 @@ final class RealStorage implements StorageFactory {
     @Override
     public Optional<StorageBackend> view(Config none, StorageContext context) {
         return factory.view(config, context);
+    }
+
+    @Override
+    public Optional<RescuedStorage> rescue(Config none, StorageContext context, RescuedStorage.RowFormats formats) {
+        return factory.rescue(config, context, formats);
     }
 
     @Override

@@ -88,6 +88,11 @@ final class WrongPeerChannel implements PeerChannel {
     public void receive(PeerReceiver receiver) {
         right.receive(new PeerReceiver() {
             @Override
+            public void onPeerGone(MemberId member) {
+                receiver.onPeerGone(member);
+            }
+
+            @Override
             public void onMessage(MemberId from, Bytes message) {
                 if (flaw != PeerFlaw.PEER_4_IGNORES_NEWCOMERS || members.test(from)) {
                     receiver.onMessage(from, message);

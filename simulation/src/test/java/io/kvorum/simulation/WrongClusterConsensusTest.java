@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.tck.ContractRun;
 import io.kvorum.tck.consensus.ClusterConsensusContract;
+import io.kvorum.tck.consensus.FixedMembershipContract;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
@@ -99,7 +100,7 @@ class WrongClusterConsensusTest {
 
     @Test
     void eachTestOfTheContractIsProvenByAFlaw() {
-        List<String> tests = Stream.of(ClusterConsensusContract.class, ClusterConsensusContract.class.getSuperclass())
+        List<String> tests = Stream.of(FixedMembershipContract.class, ClusterConsensusContract.class.getSuperclass())
                 .flatMap(contract -> Arrays.stream(contract.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))
                 .map(Method::getName)

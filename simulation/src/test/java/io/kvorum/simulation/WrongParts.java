@@ -116,6 +116,11 @@ final class WrongParts {
                 }
 
                 @Override
+                public boolean supportsMembershipChanges() {
+                    return factory.supportsMembershipChanges();
+                }
+
+                @Override
                 public boolean supportsAutomaticJoin() {
                     return factory.supportsAutomaticJoin();
                 }

@@ -143,6 +143,11 @@ abstract class WrongRaft extends ClusterConsensusContract {
         }
 
         @Override
+        public boolean supportsMembershipChanges() {
+            return right.supportsMembershipChanges();
+        }
+
+        @Override
         public boolean supportsAutomaticJoin() {
             return right.supportsAutomaticJoin();
         }

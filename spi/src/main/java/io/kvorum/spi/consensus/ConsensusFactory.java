@@ -23,6 +23,17 @@ public interface ConsensusFactory extends ComponentFactory<Consensus, ConsensusC
     }
 
     /**
+     * Whether the membership can change after the cluster was founded. If not, {@link Consensus#changeMembership} must fail every change
+     * with {@link ProposalFailure.Dropped} (CON-13), and the algorithm may refuse {@link Bootstrap.Join}, and {@link Bootstrap.ForceNew} in
+     * a cluster of several members.
+     *
+     * @since 1.10
+     */
+    default boolean supportsMembershipChanges() {
+        return true;
+    }
+
+    /**
      * Whether a member that has lost its data may come back as the same member. Not if others rely on what it has promised, such as a
      * vote: with a new, empty log it could promise something else. An algorithm whose entries are kept outside of the members allows it.
      */

@@ -20,7 +20,7 @@
  * <tr><td>CON-12</td><td>Nobody relies on a member before {@code beforeFirstPromise} has returned, and one that came so far
  * does not start without its log.</td></tr>
  * <tr><td>CON-13</td><td>A change of membership comes back as an entry with the context that was given with it, or with an
- * empty one if the algorithm's entries cannot carry it.</td></tr>
+ * empty one if the algorithm's entries cannot carry it. An algorithm with fixed membership rejects every change.</td></tr>
  * <tr><td>CON-14</td><td>If {@code identify} supplies identities, all processes get the same cluster ID, and processes with
  * different peer URLs get different member IDs.</td></tr>
  * </table>

@@ -10,28 +10,14 @@ import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.tck.Slices;
 import io.kvorum.tck.cluster.ClusterMember;
-import io.kvorum.tck.cluster.ConsensusCluster;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The membership tests of {@link ClusterConsensusContract}. */
-abstract class ClusterMembershipContract {
-    @SuppressWarnings("NullAway.Init") // set by begin, which runs before each test
-    ConsensusCluster cluster;
-
-    abstract long seed();
-
-    /** Replaces {@link #cluster} with a new one that has no members yet. */
-    abstract void begin(long worldSeed);
-
-    @AfterEach
-    void noRuleWasBroken() {
-        assertThat(cluster.history().violations()).isEmpty();
-    }
+abstract class ClusterMembershipContract extends FixedMembershipContract {
 
     @Test
     void required_membership_oneBecomesThree() {
@@ -245,17 +231,5 @@ abstract class ClusterMembershipContract {
                             .anyMatch(Bytes.utf8(context)::equals);
                 },
                 "for " + context);
-    }
-
-    /** Proposes commands, some at a time, and waits until this member has applied all. */
-    void proposeAll(ClusterMember at, String name, int count) {
-        int before = at.machine().commandCount();
-        for (int i = 1; i <= count; i++) {
-            at.propose(name + " " + i + " ".repeat(40));
-            if (i % 20 == 0 || i == count) {
-                int expected = before + i;
-                cluster.await(() -> at.machine().commandCount() == expected, "for " + expected + " commands");
-            }
-        }
     }
 }

@@ -110,12 +110,19 @@ abstract class SingleVoterContract {
     void required_con13_aChangeOfMembershipIsAnEntryWithItsContextOrNone() {
         member.startNew();
         Bytes context = Slices.utf8("why");
-        List<ProposalFailure> failures = new ArrayList<>();
+        List<ProposalFailure> failures = new CopyOnWriteArrayList<>();
         member.consensus()
                 .changeMembership(
                         new MembershipChange.UpdateAddresses(SingleMember.ID, List.of("http://new:2380")),
                         context,
                         failures::add);
+        if (!factory.supportsMembershipChanges()) {
+            member.await(() -> !failures.isEmpty(), "for the change of a fixed membership to be rejected");
+            member.applyCommands("afterwards", 1, 10);
+            assertThat(failures).singleElement().isInstanceOf(ProposalFailure.Dropped.class);
+            assertThat(member.machine().standing().membership()).isEqualTo(SingleMember.ALONE);
+            return;
+        }
         member.await(() -> !addresses().equals(List.of("http://one:2380")), "for the new addresses");
         assertThat(addresses()).containsExactly("http://new:2380");
         CommittedEntry.MembershipChanged changed = member.machine().entries().stream()

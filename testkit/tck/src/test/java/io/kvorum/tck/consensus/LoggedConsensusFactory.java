@@ -23,6 +23,11 @@ record LoggedConsensusFactory(ConsensusFlaw flaw) implements ConsensusFactory {
     }
 
     @Override
+    public boolean supportsMembershipChanges() {
+        return flaw != ConsensusFlaw.CON_13_CHANGES_FIXED_MEMBERSHIP;
+    }
+
+    @Override
     public Consensus create(Config config, ConsensusContext context) {
         return new LoggedConsensus(context, flaw);
     }

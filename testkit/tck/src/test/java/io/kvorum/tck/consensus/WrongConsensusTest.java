@@ -74,6 +74,12 @@ class WrongConsensusTest {
         }
     }
 
+    static class Con13ChangesFixedMembership extends Wrong {
+        Con13ChangesFixedMembership() {
+            super(ConsensusFlaw.CON_13_CHANGES_FIXED_MEMBERSHIP);
+        }
+    }
+
     static class Con14ClusterPerAddress extends Wrong {
         Con14ClusterPerAddress() {
             super(ConsensusFlaw.CON_14_CLUSTER_PER_ADDRESS);
@@ -109,6 +115,9 @@ class WrongConsensusTest {
                         Con12TellsTooEarly.class,
                         "required_con12_whatIsDurableBeforeTheFirstPromiseIsEnoughForARestart"),
                 notices(Con12BeginsAnew.class, "required_con12_aMemberThatHasPromisedDoesNotStartWithoutItsLog"),
+                notices(
+                        Con13ChangesFixedMembership.class,
+                        "required_con13_aChangeOfMembershipIsAnEntryWithItsContextOrNone"),
                 notices(Con13WrongContext.class, "required_con13_aChangeOfMembershipIsAnEntryWithItsContextOrNone"),
                 notices(
                         Con14ClusterPerAddress.class,

@@ -1,9 +1,12 @@
 package io.kvorum.spi.consensus;
 
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalOpener;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +56,17 @@ public interface ConsensusContext {
      * algorithm's care.
      */
     Path directory();
+
+    /**
+     * Access to the files in {@link #directory()}. Call it once and keep the result, which is {@linkplain Volumes#pinned pinned} to the
+     * directory. Tests may supply a simulated volume, whose files cannot be reached in any other way.
+     *
+     * @since 1.10
+     */
+    @Experimental
+    default Volume volume() {
+        return Volumes.pinned(Volume.local(), directory());
+    }
 
     /**
      * The chosen log, not open yet: only the algorithm can say what its records mean.

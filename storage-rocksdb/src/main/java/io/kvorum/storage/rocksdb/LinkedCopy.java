@@ -6,6 +6,8 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -100,6 +102,11 @@ final class LinkedCopy extends StorageDecorator {
         @Override
         public NodeRuntime runtime() {
             return context.runtime();
+        }
+
+        @Override
+        public Volume volume() {
+            return Volumes.pinned(Volume.local(), directory);
         }
 
         @Override

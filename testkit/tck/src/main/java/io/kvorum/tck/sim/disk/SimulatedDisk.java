@@ -1,5 +1,7 @@
 package io.kvorum.tck.sim.disk;
 
+import io.kvorum.spi.Experimental;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.tck.sim.SimulatedCrash;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ public final class SimulatedDisk {
     private final RandomGenerator random;
     private final NavigableMap<Path, FileContent> files = new TreeMap<>();
     private final NavigableMap<Path, Integer> claims = new TreeMap<>();
+    private final FileTree tree = new FileTree();
     private DiskObserver observer = new DiskObserver() {};
     private final List<Runnable> discardListeners = new ArrayList<>();
     private Runnable spaceListener = () -> {};
@@ -34,6 +37,17 @@ public final class SimulatedDisk {
     /** Makes an empty disk; {@code random} decides what a crash leaves. */
     public SimulatedDisk(RandomGenerator random) {
         this.random = random;
+    }
+
+    /**
+     * This disk as a volume. It shares the capacity, the observer, the injected failures and the crashes with the append-only files of
+     * {@link #open}, but has its own names. A power failure loses, tears and reorders its unsynced pages and directory entries. Like
+     * Windows, it refuses to delete, rename or replace an open file. After a {@link #crash} it throws {@link SimulatedCrash}; call this
+     * method again for the restarted node.
+     */
+    @Experimental
+    public synchronized Volume volume() {
+        return new SimulatedVolume(this, tree, life);
     }
 
     /** Opens a file, or makes an empty one. */
@@ -167,6 +181,9 @@ public final class SimulatedDisk {
             content.crash(loss, random);
             used -= before - content.size();
         }
+        used -= tree.root.allocatedBytes();
+        tree.crash(loss, random);
+        used += tree.root.allocatedBytes();
     }
 
     /** Names one more who is told when the disk is thrown away: a part that keeps real files in its place. */
@@ -182,6 +199,10 @@ public final class SimulatedDisk {
             discardListeners.clear();
         }
         listeners.forEach(Runnable::run);
+    }
+
+    int life() {
+        return life;
     }
 
     void requireLife(int expected) {
@@ -206,7 +227,7 @@ public final class SimulatedDisk {
         used += bytes;
     }
 
-    void release(int bytes) {
+    void release(long bytes) {
         used -= bytes;
     }
 

@@ -1,4 +1,4 @@
-package io.kvorum.formats;
+package io.kvorum.spi.volume;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

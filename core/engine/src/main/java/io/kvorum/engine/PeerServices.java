@@ -129,6 +129,9 @@ final class PeerServices implements Component {
     @Override
     public void onLeaderChanged(Optional<MemberId> newLeader) {
         leaderChanges.onLeaderChanged();
+        if (leaseCalls != null) {
+            newLeader.ifPresent(leaseCalls::onNewLeader);
+        }
     }
 
     @Override

@@ -14,7 +14,10 @@ import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.command.CallAnswer;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -39,6 +42,9 @@ public final class LeaderCalls {
     private final PeerReceiver here;
     private final Rules rules;
     private final AtomicInteger waiting = new AtomicInteger();
+    /** The repeatable calls to other members that await a response, and their targets. Guarded by itself. */
+    private final Map<CompletableFuture<Bytes>, MemberId> inFlight = new LinkedHashMap<>();
+
     private volatile boolean stopped;
 
     /**
@@ -96,6 +102,31 @@ public final class LeaderCalls {
         new Question(request, deadline, answer, onFailure).attempt();
     }
 
+    /** Repeats the repeatable calls that still wait for a former leader, which may be frozen. */
+    public void onNewLeader(MemberId newLeader) {
+        Map<CompletableFuture<Bytes>, MemberId> calls;
+        synchronized (inFlight) {
+            calls = new LinkedHashMap<>(inFlight);
+        }
+        calls.forEach((response, target) -> {
+            if (!target.equals(newLeader)) {
+                response.cancel(false);
+            }
+        });
+    }
+
+    private CompletionStage<Bytes> untilNewLeader(MemberId target, CompletionStage<Bytes> call) {
+        CompletableFuture<Bytes> response = call.toCompletableFuture().copy();
+        synchronized (inFlight) {
+            inFlight.put(response, target);
+        }
+        return response.whenComplete((answer, failure) -> {
+            synchronized (inFlight) {
+                inFlight.remove(response);
+            }
+        });
+    }
+
     /** Ends all questions soon. */
     public void stop() {
         stopped = true;
@@ -133,9 +164,11 @@ public final class LeaderCalls {
         }
 
         private CompletionStage<Bytes> call(MemberId target, Duration timeout) {
-            return target.equals(self)
-                    ? here.onCall(Optional.of(self), request)
-                    : channel.call(new PeerTarget.Known(target), request, timeout);
+            if (target.equals(self)) {
+                return here.onCall(Optional.of(self), request);
+            }
+            CompletionStage<Bytes> call = channel.call(new PeerTarget.Known(target), request, timeout);
+            return rules.repeatable() ? untilNewLeader(target, call) : call;
         }
 
         private void end(Bytes answered, Throwable failure) {

@@ -119,6 +119,27 @@ class LeaderCallsTest {
     }
 
     @Test
+    void aRepeatableCallDoesNotWaitForAFormerLeader() {
+        CompletableFuture<Bytes> frozen = new CompletableFuture<>();
+        channel.answer = () -> frozen;
+        lead(OTHER);
+        ask(repeatable);
+        ask(once);
+        repeatable.onNewLeader(OTHER);
+        simulation.runFor(Duration.ofMillis(60));
+        assertThat(channel.asked).hasSize(2);
+
+        lead(SELF);
+        repeatable.onNewLeader(SELF);
+        once.onNewLeader(SELF);
+        simulation.runFor(Duration.ofMillis(60));
+        assertThat(heard).containsExactly("here");
+
+        frozen.complete(DONE);
+        assertThat(heard).containsExactly("here", "done");
+    }
+
+    @Test
     void anAttemptEndsSoonerThanTheQuestion() {
         lead(OTHER);
         channel.answer = CompletableFuture::new;

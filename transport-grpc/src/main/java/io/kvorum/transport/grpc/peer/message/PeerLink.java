@@ -16,6 +16,8 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
     private static final Duration RETRY_FIRST = Duration.ofMillis(50);
-    /** Time for a dying process to close its listening socket too. */
+    /** Where the backoff starts after a stable connection: a dying process may close its listening socket a moment later. */
     private static final Duration RETRY_PROBE = Duration.ofMillis(5);
 
     private static final Duration RETRY_MAX = Duration.ofMillis(500);
@@ -59,6 +61,7 @@ final class PeerLink {
     private final AtomicBoolean awake = new AtomicBoolean();
     private Attempt attempt;
     private int failures;
+    private Duration retry = RETRY_FIRST;
     private boolean everConnected;
     private boolean closed;
     private volatile ManagedChannel usable;
@@ -174,6 +177,7 @@ final class PeerLink {
         lost(queue.close());
         if (wasConnected) {
             failures = 0;
+            retry = wasStable ? RETRY_PROBE : RETRY_FIRST;
             disconnected();
         }
         if (closed) {
@@ -194,10 +198,11 @@ final class PeerLink {
                 && status.getCause() instanceof ConnectException
                 && !(status.getCause() instanceof ConnectTimeoutException)) {
             peer.refusedConnection();
+            retry = Collections.max(List.of(retry, RETRY_FIRST));
         }
-        Duration retry = wasStable ? RETRY_PROBE : backOff();
         Duration delay = environment.jittered(passesByItself(refusal) ? retry : RETRY_REFUSED);
         loop.schedule(this::connectAgain, delay.toNanos(), TimeUnit.NANOSECONDS);
+        retry = Collections.min(List.of(retry.multipliedBy(2), RETRY_MAX));
     }
 
     /** The next of the member's URLs may be the right one; all else takes somebody to act. */
@@ -210,11 +215,6 @@ final class PeerLink {
         if (urgency == Urgency.URGENT) {
             metrics.disconnected.increment();
         }
-    }
-
-    private Duration backOff() {
-        Duration delay = Duration.ofMillis(RETRY_FIRST.toMillis() << Math.min(failures - 1, 10));
-        return delay.compareTo(RETRY_MAX) > 0 ? RETRY_MAX : delay;
     }
 
     /** One connection from its beginning to its end. */

@@ -89,6 +89,7 @@ final class HealingFaults {
             world.coverage().count("wipes during the founding");
         }
         wipe(host, down);
+        host.setManual(world.hadLeader() && random.nextInt(4) == 0);
         return true;
     }
 

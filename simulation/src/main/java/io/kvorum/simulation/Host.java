@@ -19,6 +19,7 @@ final class Host {
     private Optional<HostProcess> process = Optional.empty();
     private boolean inService;
     private boolean listed;
+    private boolean manual;
     private boolean mounted = true;
     private boolean switchedOn = true;
     private boolean certificateValid = true;
@@ -91,6 +92,15 @@ final class Host {
 
     void setMounted(boolean now) {
         mounted = now;
+    }
+
+    /** Whether its next process starts without {@code --auto-rejoin} and {@code --join}. */
+    boolean isManual() {
+        return manual;
+    }
+
+    void setManual(boolean now) {
+        manual = now;
     }
 
     boolean isSwitchedOn() {

@@ -8,14 +8,18 @@ import io.kvorum.engine.lifecycle.Admission;
 import io.kvorum.engine.lifecycle.LifeCycle;
 import io.kvorum.engine.lifecycle.MemberDirectory;
 import io.kvorum.engine.lifecycle.MemberRunner;
+import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.engine.lifecycle.Stop;
 import io.kvorum.simulation.host.ApplicantProcess;
 import io.kvorum.simulation.host.HostDirectory;
+import io.kvorum.simulation.host.HostLookup;
 import io.kvorum.simulation.host.Volume;
 import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +44,7 @@ final class HostProcess implements Admission, MemberRunner {
     private Optional<ApplicantProcess> applicant = Optional.empty();
     private Optional<Run> run = Optional.empty();
     private boolean killed;
+    private boolean mustBeRefused;
 
     private record Run(SimulatedNode node, int life, CompletableFuture<Stop> stop) {
         boolean isAlive() {
@@ -55,14 +60,16 @@ final class HostProcess implements Admission, MemberRunner {
         this.flags = hosts.flagsOf(host);
         boolean forced = host.node().filter(SimulatedNode::isForced).isPresent();
         this.lifeCycle = new LifeCycle(
-                forced ? LifeCycle.Mode.MANUAL : LifeCycle.Mode.REJOIN,
+                forced ? LifeCycle.Mode.FORCE_NEW : host.isManual() ? LifeCycle.Mode.MANUAL : LifeCycle.Mode.REJOIN,
                 decorate.apply(directory),
+                new HostLookup(flags, this::askPeers),
                 this,
                 this,
                 this::later);
     }
 
     void start() {
+        host.setManual(false);
         lifeCycle.start().thenAccept(stop -> later(() -> exit(stop)));
     }
 
@@ -77,7 +84,9 @@ final class HostProcess implements Admission, MemberRunner {
     /** The service manager restarts a process that exits, for example because no other member confirms a removal. */
     private void exit(Stop stop) {
         kill();
-        if (stop.kind() == Stop.Kind.FAILED) {
+        if (mustBeRefused) {
+            world.coverage().count("refused starts without --auto-rejoin");
+        } else if (stop.kind() == Stop.Kind.FAILED) {
             throw new IllegalStateException(host.name() + " exits: " + stop.failure(), stop.failure());
         }
         world.trace().say(host.name() + " exits: " + stop.finding());
@@ -129,6 +138,36 @@ final class HostProcess implements Admission, MemberRunner {
         finished.stop().complete(stop);
     }
 
+    /**
+     * As in etcd, a wiped founder without {@code --auto-rejoin} is stopped only by a peer that remembers it. If no such peer responds,
+     * the operator restarts the process with that flag.
+     */
+    private CompletionStage<List<RunningCluster>> askPeers() {
+        applicant = Optional.of(hosts.applicantOf(host));
+        boolean wiped = world.hadLeader();
+        MemberId id = host.firstId();
+        return applicant
+                .get()
+                .askMembers(flags.contactUrls())
+                .thenApplyAsync(
+                        responses -> {
+                            stopApplicant();
+                            mustBeRefused = !host.isFounder()
+                                    || responses.stream()
+                                            .anyMatch(
+                                                    cluster -> cluster.removed().contains(id)
+                                                            || cluster.find(id)
+                                                                    .filter(RunningCluster.KnownMember::started)
+                                                                    .isPresent());
+                            if (!mustBeRefused && (wiped || !host.isMounted())) {
+                                kill();
+                                hosts.startLater(host, RESTART_DELAY);
+                            }
+                            return responses;
+                        },
+                        this::later);
+    }
+
     @Override
     public Application application(boolean hasRun) {
         return flags;
@@ -157,16 +196,18 @@ final class HostProcess implements Admission, MemberRunner {
     }
 
     @Override
-    public CompletionStage<Stop> run(Optional<Bootstrap> admitted) {
+    public CompletionStage<Stop> run(Bootstrap bootstrap) {
+        boolean admitted = bootstrap instanceof Bootstrap.New || bootstrap instanceof Bootstrap.Join;
         CompletableFuture<Stop> stop = new CompletableFuture<>();
         Volume volume = directory.inspected();
-        Optional<SimulatedNode> member =
-                admitted.isPresent() ? hosts.admit(host, volume, admitted.get()) : volume.node();
+        Optional<SimulatedNode> member = admitted ? hosts.admit(host, volume, bootstrap) : volume.node();
         member.ifPresent(node -> {
             Run started = new Run(node, node.lives() + 1, stop);
             run = Optional.of(started);
             hosts.startMember(host, node);
-            admitted.ifPresent(bootstrap -> hosts.reached(JoinStep.DECIDED));
+            if (admitted) {
+                hosts.reached(JoinStep.DECIDED);
+            }
             watchRemoval(started);
         });
         return stop;

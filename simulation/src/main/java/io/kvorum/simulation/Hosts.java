@@ -64,9 +64,12 @@ final class Hosts {
         this.founders = founders;
         this.decorate = decorate;
         this.addNode = addNode;
+        boolean manualFounding = world.simulation().random("founding").nextInt(4) == 0;
+        world.coverage().add("foundings without --auto-rejoin", manualFounding ? 1 : 0);
         for (int number = 1; number <= size + SPARE_HOSTS; number++) {
             Host host = new Host(number, number <= founders.members().size());
             if (host.isFounder()) {
+                host.setManual(manualFounding);
                 host.setNode(world.fleet().find(host.firstId()));
                 host.visibleVolume().assign(host.node().orElseThrow());
             }

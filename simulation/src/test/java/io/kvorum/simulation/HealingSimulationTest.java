@@ -23,6 +23,8 @@ class HealingSimulationTest {
     private static final long SEEDS = 40 * Long.getLong("kvorum.sim.times", 1);
 
     private static final List<String> REQUIRED = List.of(
+            "foundings without --auto-rejoin",
+            "refused starts without --auto-rejoin",
             "wiped disks",
             "wipes during the founding",
             "rolled-back disks",

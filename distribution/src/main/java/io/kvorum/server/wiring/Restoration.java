@@ -9,10 +9,9 @@ import com.google.inject.Singleton;
 import com.google.inject.Stage;
 import io.kvorum.formats.DiskSpace;
 import io.kvorum.server.bootstrap.Birth;
-import io.kvorum.server.bootstrap.LocalDirectory;
+import io.kvorum.server.bootstrap.DirectorySettings;
 import io.kvorum.server.bootstrap.SystemNameService;
 import io.kvorum.server.config.Configuration;
-import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.directory.UnfinishedMember;
@@ -67,9 +66,7 @@ public final class Restoration {
      * @throws ComponentException with a sentence if it is not possible
      */
     public NodeIdentity run() {
-        Optional<Path> log = Optional.of(configuration.get(MemberSettings.WAL_DIR))
-                .filter(text -> !text.isEmpty())
-                .map(Path::of);
+        Optional<Path> log = new DirectorySettings(configuration).walDirectory();
         try (UnfinishedMember member = new UnfinishedMember(Path.of(configuration.dataDirectory()), log)) {
             NodeIdentity identity = run(member, true);
             member.finish();
@@ -205,7 +202,7 @@ public final class Restoration {
         @Provides
         @Singleton
         DataDirectory directory(Configuration configuration, OpenResources resources) {
-            return resources.opened("data directory", LocalDirectory.open(configuration, false));
+            return resources.opened("data directory", new DirectorySettings(configuration).open(false));
         }
 
         @Provides

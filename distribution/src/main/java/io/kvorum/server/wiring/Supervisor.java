@@ -8,12 +8,14 @@ import io.kvorum.engine.lifecycle.LifeCycle;
 import io.kvorum.engine.lifecycle.MemberRunner;
 import io.kvorum.engine.lifecycle.Stop;
 import io.kvorum.server.bootstrap.Birth;
-import io.kvorum.server.bootstrap.LocalDirectory;
+import io.kvorum.server.bootstrap.DirectorySettings;
+import io.kvorum.server.bootstrap.FirstStart;
 import io.kvorum.server.bootstrap.NameService;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.JoinOptions;
 import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.directory.LocalDirectory;
 import io.kvorum.server.peers.PeerAdmission;
 import io.kvorum.server.peers.PeerInquiry;
 import io.kvorum.server.peers.PeerPortHold;
@@ -25,6 +27,7 @@ import io.kvorum.server.runtime.ThreadedNodeRuntime.Halt;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.runtime.Clock;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -39,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 public final class Supervisor {
 
     private final Configuration configuration;
-    private final NameService names;
     private final Clock clock;
     private final LocalDirectory directory;
     private final LifeCycle lifeCycle;
@@ -62,14 +64,17 @@ public final class Supervisor {
     public Supervisor(Configuration configuration, NameService names, Clock clock, boolean supervised) {
         LifeCycle.Mode mode = modeOf(configuration);
         this.configuration = configuration;
-        this.names = names;
         this.clock = clock;
         this.supervised = supervised;
-        this.directory = new LocalDirectory(configuration, mode == LifeCycle.Mode.REJOIN);
+        this.directory = new LocalDirectory(new DirectorySettings(configuration), mode == LifeCycle.Mode.REJOIN);
         this.halts = new Halts(configuration, directory);
         this.lifeCycle = new LifeCycle(
                 mode,
                 directory,
+                new FirstStart(
+                        configuration,
+                        names,
+                        () -> new PeerInquiry(configuration, Path.of(configuration.dataDirectory()))),
                 new PeerAdmission(
                         configuration,
                         names,
@@ -80,10 +85,11 @@ public final class Supervisor {
 
     /** {@code --force-new-cluster} overrides the automatic modes: the operator has chosen this data. */
     private static LifeCycle.Mode modeOf(Configuration configuration) {
+        if (configuration.get(MemberSettings.FORCE_NEW_CLUSTER)) {
+            return LifeCycle.Mode.FORCE_NEW;
+        }
         JoinOptions options = JoinOptions.of(configuration);
-        if (!options.isEnabled()
-                || configuration.parts().peerTransport().isEmpty()
-                || configuration.get(MemberSettings.FORCE_NEW_CLUSTER)) {
+        if (!options.isEnabled() || configuration.parts().peerTransport().isEmpty()) {
             return LifeCycle.Mode.MANUAL;
         }
         return options.autoRejoin() ? LifeCycle.Mode.REJOIN : LifeCycle.Mode.JOIN;
@@ -180,16 +186,18 @@ public final class Supervisor {
         }
 
         @Override
-        public CompletionStage<Stop> run(Optional<Bootstrap> admitted) {
+        public CompletionStage<Stop> run(Bootstrap bootstrap) {
             Injector parent = prepared();
             prepared = null;
             OpenResources resources = parent.getInstance(OpenResources.class);
             resources.opened("data directory", directory);
             try {
                 DataDirectory files = directory.current();
+                files.requireInPlace();
+                Birth birth = new Birth(files.identity().orElseThrow(), bootstrap);
                 Injector injector = parent.createChildInjector(
                         MemberModule.byReflection(new MemberModule(configuration, resources)),
-                        MemberModule.byReflection(new IdentityModule(files, birth(files, admitted))));
+                        MemberModule.byReflection(new IdentityModule(files, birth)));
                 Startup.start(injector, warmUp);
                 Engine engine = injector.getInstance(Engine.class);
                 Node node = new Node(injector, halt -> onHalt(halt).afterServing(engine.removedMembers()));
@@ -206,15 +214,6 @@ public final class Supervisor {
                 }
                 resources.close();
                 return CompletableFuture.completedFuture(stop);
-            }
-        }
-
-        private Birth birth(DataDirectory files, Optional<Bootstrap> admitted) {
-            if (admitted.isPresent()) {
-                return new Birth(files.identity().orElseThrow(), admitted.get());
-            }
-            try (PeerInquiry inquiry = new PeerInquiry(configuration, files.root())) {
-                return Birth.of(configuration, files, names, inquiry);
             }
         }
     }

@@ -3,7 +3,7 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.server.bootstrap.RunningCluster.KnownMember;
+import io.kvorum.engine.lifecycle.RunningCluster.KnownMember;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.directory.NodeIdentity.Stage;
@@ -39,7 +39,7 @@ final class BirthTest {
     }
 
     private Birth birth(String... flags) {
-        return Birth.of(Settings.of(flags), directory, new FixedNames(), new FixedAnswers());
+        return ManualStart.in(directory, Settings.of(flags), new FixedNames(), new FixedAnswers());
     }
 
     private NodeIdentity bornAndStarted(String... flags) {
@@ -205,13 +205,13 @@ final class BirthTest {
         String other = "http://10.0.0.1:2380";
         FixedAnswers answers =
                 new FixedAnswers().at(other, Clusters.of(Clusters.started(new MemberId(1), "n1", other), self));
-        return Birth.of(
+        return ManualStart.in(
+                directory,
                 Settings.of(
                         "--name=n2",
                         "--initial-cluster-state=existing",
                         "--initial-cluster=n1=" + other + ",n2=" + OWN_URL,
                         "--peer-transport=memory"),
-                directory,
                 new FixedNames(),
                 answers);
     }

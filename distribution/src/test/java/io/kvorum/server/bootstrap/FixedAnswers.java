@@ -1,5 +1,6 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.engine.lifecycle.RunningCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

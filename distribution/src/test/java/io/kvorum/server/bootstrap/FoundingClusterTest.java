@@ -3,26 +3,33 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.engine.join.Founders;
+import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class FoundingClusterTest {
     private static final String ONE = "http://10.0.0.1:2380";
     private static final String TWO = "http://10.0.0.2:2380";
     private static final FixedNames NAMES = new FixedNames().host("one.example.com", "10.0.0.1");
 
-    private static FoundingCluster found(String... flags) {
+    @TempDir
+    Path data;
+
+    private static Founders found(String... flags) {
         return found(Settings.of(flags));
     }
 
-    private static FoundingCluster found(Configuration configuration) {
-        return new FirstStart(configuration, NAMES, new FixedAnswers()).found();
+    private static Founders found(Configuration configuration) {
+        return new FirstStart(configuration, NAMES, FixedAnswers::new).listedFounders();
     }
 
     private static AbstractThrowableAssert<?, ?> refusal(String... flags) {
@@ -31,7 +38,7 @@ final class FoundingClusterTest {
 
     @Test
     void r270_aLoneMemberHasTheIdsThatEtcdGivesIt() {
-        FoundingCluster cluster = found();
+        Founders cluster = found();
         assertThat(cluster.ownId()).isEqualTo(new MemberId(0x8e9e05c52164694dL));
         assertThat(cluster.clusterId()).isEqualTo(0xcdf818194e3a8c32L);
         assertThat(cluster.membership().members())
@@ -62,7 +69,7 @@ final class FoundingClusterTest {
     @Test
     void r270_threeFoundersHaveTheIdsThatEtcdGivesThem() {
         String listed = "n1=http://127.0.0.1:12380,n2=http://127.0.0.1:22380,n3=http://127.0.0.1:32380";
-        FoundingCluster cluster = found(
+        Founders cluster = found(
                 "--name=n2",
                 "--initial-cluster=" + listed,
                 "--initial-cluster-token=tok",
@@ -93,7 +100,7 @@ final class FoundingClusterTest {
     /** The id is the one that etcd 3.4.23 gave itself on a machine with this address, told to listen at 0.0.0.0:23811. */
     @Test
     void c73_theAddressOfTheDefaultRouteEntersTheIds() {
-        FoundingCluster cluster = found(
+        Founders cluster = found(
                 Settings.of(() -> Optional.of("192.0.2.2"), "--name=n1", "--listen-peer-urls=http://0.0.0.0:23811"));
         assertThat(cluster.ownId()).isEqualTo(MemberId.parse("da552dc8e303e09a"));
     }
@@ -129,7 +136,7 @@ final class FoundingClusterTest {
 
     @Test
     void c61_severalUrlsOfTheOwnNameAreASet() {
-        FoundingCluster cluster = found(
+        Founders cluster = found(
                 "--name=n1",
                 "--initial-cluster=n1=" + TWO + ",n1=" + ONE,
                 "--initial-advertise-peer-urls=" + ONE + "," + TWO);
@@ -166,12 +173,14 @@ final class FoundingClusterTest {
         };
         MemberId own = found(flags).ownId();
         FixedAnswers answers = new FixedAnswers().at(TWO, Clusters.of(Clusters.started(own, "default", ONE)));
-        assertThatThrownBy(() -> new FirstStart(Settings.of(flags), NAMES, answers).found())
+        assertThatThrownBy(() -> ManualStart.in(data, Settings.of(flags), NAMES, answers))
                 .hasMessageStartingWith("member " + own + " has already been bootstrapped;")
                 .hasMessageContaining("--auto-rejoin");
         assertThat(answers.asked()).containsExactly(TWO);
         FixedAnswers notStarted = new FixedAnswers().at(TWO, Clusters.of(Clusters.added(own, ONE)));
-        assertThat(new FirstStart(Settings.of(flags), NAMES, notStarted).found().ownId())
+        assertThat(ManualStart.in(data, Settings.of(flags), NAMES, notStarted)
+                        .identity()
+                        .memberId())
                 .isEqualTo(own);
     }
 
@@ -187,7 +196,7 @@ final class FoundingClusterTest {
         FixedAnswers answers = new FixedAnswers()
                 .at(TWO, Clusters.of(Clusters.added(own, ONE)))
                 .at(three, Clusters.of(Clusters.started(own, "default", ONE)));
-        assertThatThrownBy(() -> new FirstStart(Settings.of(flags), NAMES, answers).found())
+        assertThatThrownBy(() -> ManualStart.in(data, Settings.of(flags), NAMES, answers))
                 .hasMessageStartingWith("member " + own + " has already been bootstrapped;");
     }
 
@@ -200,7 +209,7 @@ final class FoundingClusterTest {
         };
         MemberId removed = found(flags).ownId();
         RunningCluster running = new RunningCluster(1, List.of(Clusters.added(new MemberId(7), ONE)), List.of(removed));
-        assertThatThrownBy(() -> new FirstStart(Settings.of(flags), NAMES, new FixedAnswers().at(TWO, running)).found())
+        assertThatThrownBy(() -> ManualStart.in(data, Settings.of(flags), NAMES, new FixedAnswers().at(TWO, running)))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContaining("start the new one with --initial-cluster-state=existing");
     }

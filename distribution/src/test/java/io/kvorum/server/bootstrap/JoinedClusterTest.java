@@ -3,9 +3,13 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Bootstrap;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class JoinedClusterTest {
     private static final String ONE = "http://10.0.0.1:2380";
@@ -17,14 +21,17 @@ final class JoinedClusterTest {
     private static final RunningCluster.KnownMember N2 = Clusters.started(new MemberId(2), "n2", TWO);
     private static final RunningCluster WITH_US = Clusters.of(N1, N2, Clusters.added(OWN, THREE));
 
-    private static JoinedCluster join(FixedAnswers answers, String listed, String... more) {
+    @TempDir
+    Path data;
+
+    private Birth join(FixedAnswers answers, String listed, String... more) {
         String[] flags = new String[more.length + 4];
         System.arraycopy(more, 0, flags, 4, more.length);
         flags[0] = "--name=n3";
         flags[1] = "--initial-cluster-state=existing";
         flags[2] = "--initial-cluster=" + listed;
         flags[3] = "--peer-transport=memory";
-        return new FirstStart(Settings.of(flags), NAMES, answers).join();
+        return ManualStart.in(data, Settings.of(flags), NAMES, answers);
     }
 
     private static String listed() {
@@ -33,20 +40,24 @@ final class JoinedClusterTest {
 
     @Test
     void c64_idsComeFromTheRunningClusterByPeerUrls() {
-        JoinedCluster joined = join(new FixedAnswers().at(TWO, WITH_US), listed());
-        assertThat(joined.ownId()).isEqualTo(OWN);
-        assertThat(joined.cluster().clusterId()).isEqualTo(Clusters.ID);
-        assertThat(joined.cluster().membership().find(OWN).orElseThrow().peerUrls())
+        Birth joined = join(new FixedAnswers().at(TWO, WITH_US), listed());
+        assertThat(joined.identity().memberId()).isEqualTo(OWN);
+        assertThat(joined.identity().clusterId()).isEqualTo(Clusters.ID);
+        assertThat(((Bootstrap.Join) joined.bootstrap())
+                        .known()
+                        .find(OWN)
+                        .orElseThrow()
+                        .peerUrls())
                 .isEqualTo(List.of(THREE));
     }
 
     @Test
     void c64_whatIsAdvertisedIsNotComparedAndAHostNameIsItsAddress() {
-        JoinedCluster joined = join(
+        Birth joined = join(
                 new FixedAnswers().at(ONE, WITH_US),
                 "n1=" + ONE + ",n2=" + TWO + ",n3=http://three.example.com:2380",
                 "--initial-advertise-peer-urls=http://10.9.9.9:2380");
-        assertThat(joined.ownId()).isEqualTo(OWN);
+        assertThat(joined.identity().memberId()).isEqualTo(OWN);
     }
 
     @Test
@@ -79,7 +90,7 @@ final class JoinedClusterTest {
     @Test
     void aMemberThatHasNotHeardOfUsIsNoReasonToGiveUp() {
         FixedAnswers answers = new FixedAnswers().at(ONE, Clusters.of(N1, N2)).at(TWO, WITH_US);
-        assertThat(join(answers, listed()).ownId()).isEqualTo(OWN);
+        assertThat(join(answers, listed()).identity().memberId()).isEqualTo(OWN);
         assertThat(answers.asked()).containsExactly(ONE, TWO);
     }
 
@@ -109,14 +120,14 @@ final class JoinedClusterTest {
 
     @Test
     void c64_discoveryAndJoiningExcludeEachOther() {
-        assertThatThrownBy(() -> new FirstStart(
-                                Settings.of(
-                                        "--initial-cluster-state=existing",
-                                        "--discovery-token=t",
-                                        "--discovery-endpoints=http://10.0.0.9:2379"),
-                                NAMES,
-                                new FixedAnswers())
-                        .join())
+        assertThatThrownBy(() -> ManualStart.in(
+                        data,
+                        Settings.of(
+                                "--initial-cluster-state=existing",
+                                "--discovery-token=t",
+                                "--discovery-endpoints=http://10.0.0.9:2379"),
+                        NAMES,
+                        new FixedAnswers()))
                 .hasMessage("discovery URL should not be set when joining existing initial cluster");
     }
 }

@@ -3,6 +3,7 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.engine.join.Founders;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -72,15 +73,15 @@ final class ServiceRecordsTest {
     @Test
     void c71_aMemberFoundsTheClusterThatDnsNames() {
         FixedNames names = names().service(PLAIN, "a.example.com.", 2380).service(PLAIN, "b.example.com.", 2380);
-        FoundingCluster cluster = new FirstStart(
+        Founders cluster = new FirstStart(
                         Settings.of(
                                 "--name=me",
                                 "--discovery-srv=example.com",
                                 "--initial-advertise-peer-urls=http://b.example.com:2380",
                                 "--peer-transport=memory"),
                         names,
-                        new FixedAnswers())
-                .found();
+                        FixedAnswers::new)
+                .listedFounders();
         assertThat(cluster.membership().members()).hasSize(2);
         assertThat(cluster.membership().find(cluster.ownId()).orElseThrow().peerUrls())
                 .containsExactly("http://b.example.com:2380");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.server.Kvorum;
-import io.kvorum.server.bootstrap.RunningCluster;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;

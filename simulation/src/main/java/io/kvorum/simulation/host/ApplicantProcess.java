@@ -1,18 +1,25 @@
 package io.kvorum.simulation.host;
 
+import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.join.Applicant;
 import io.kvorum.engine.join.Application;
 import io.kvorum.engine.join.ClusterEvidence;
 import io.kvorum.engine.join.Decision;
+import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.peer.PeerChannel;
+import io.kvorum.spi.peer.PeerTarget;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.tck.FixedPeerContext;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.network.SimulatedNetwork;
 import io.kvorum.tck.sim.network.SimulatedPeerTransportFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -51,6 +58,20 @@ public final class ApplicantProcess {
                         onDecision.accept(decision);
                     }
                 }));
+    }
+
+    /** Returns the member lists of the peers that respond within a second. */
+    public CompletionStage<List<RunningCluster>> askMembers(List<String> urls) {
+        List<RunningCluster> responses = new ArrayList<>();
+        PeerChannel channel = transport.channel(MembersProtocol.MEMBERS_CHANNEL);
+        return CompletableFuture.allOf(urls.stream()
+                        .map(url -> channel.call(
+                                        new PeerTarget.Address(url), MembersProtocol.REQUEST, Duration.ofSeconds(1))
+                                .thenAccept(response ->
+                                        responses.add(RunningCluster.of(MembersProtocol.decodeMembers(response))))
+                                .toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((all, someFailed) -> responses);
     }
 
     public void stop() {

@@ -4,6 +4,7 @@ import io.kvorum.engine.lifecycle.Inspection;
 import io.kvorum.engine.lifecycle.Inspection.Identity;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.MemberId;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** The content of a data directory: a member's disk, and the identity and data-loss marker that a server keeps beside it. */
@@ -51,7 +52,7 @@ public final class Volume {
     public Inspection inspect() {
         Optional<Identity> known = identity.map(this::describe);
         boolean hasData = known.filter(Identity::promised).isPresent();
-        return new Inspection(name, name + known + lostMark, known, hasData, Optional.empty(), lostMark);
+        return new Inspection(Path.of(name), name, name + known + lostMark, known, hasData, Optional.empty(), lostMark);
     }
 
     private Identity describe(MemberId id) {

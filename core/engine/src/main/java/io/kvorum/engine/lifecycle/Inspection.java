@@ -1,6 +1,7 @@
 package io.kvorum.engine.lifecycle;
 
 import io.kvorum.spi.MemberId;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param lostMark the reason given to {@link MemberDirectory#markLost}
  */
 public record Inspection(
+        Path path,
         String volume,
         String fingerprint,
         Optional<Identity> identity,

@@ -19,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -28,15 +29,16 @@ import org.slf4j.event.Level;
  * Decides when a process founds a cluster, joins one, restarts its member or gives up its data.
  *
  * <pre>
- *    ┌──────────── lost data, removal, or another directory ◄────────────┐
- *    ▼                                                                    │
- * inspect ─► apply ─► found │ set the data aside and join ─► run ─► stop ─┴─► end
- *  ▲   │       │                                              ▲
- *  │   └───────┼─────────────── intact data ──────────────────┘
- *  └───────────┘ the directory has changed
+ *              ┌─► Restarting ────┐
+ * Inspecting ──┼─► Bootstrapping ─┼─► Running ─► Ended
+ *     ▲        └─► Applying ──────┘      │
+ *     ├───────────────┘                  │
+ *     │   the directory has changed      │
+ *     └──────────────────────────────────┘
+ *         lost data, removal, or another directory
  * </pre>
  *
- * <p>A decision is acted on only if the directory is still as it was inspected. Data is set aside only after a leader has granted a new
+ * <p>An applicant's decision is acted on only if the directory is still as it was inspected. Data is set aside only after a leader has granted a new
  * ID. A process that has seen its cluster, in a directory or on the network, never founds it.
  */
 public final class LifeCycle {
@@ -47,14 +49,38 @@ public final class LifeCycle {
     public enum Mode {
         /** Starts once, as etcd does. */
         MANUAL,
+        /** {@code --force-new-cluster}: starts once, as the only member of its cluster. */
+        FORCE_NEW,
         /** {@code --join}: without data, it consults the other processes. */
         JOIN,
         /** {@code --auto-rejoin}: it also asks the cluster to replace the member if its data is unusable. */
-        REJOIN
+        REJOIN;
+
+        private boolean applies() {
+            return this == JOIN || this == REJOIN;
+        }
     }
+
+    private sealed interface State {}
+
+    private record Inspecting() implements State {}
+
+    /** The directory has the data of a member that has started before. */
+    private record Restarting(Inspection found) implements State {}
+
+    /** A new member founds or joins its cluster by the {@link BootstrapRules}. */
+    private record Bootstrapping(Inspection found) implements State {}
+
+    /** An {@link Applicant} agrees with the other processes on founding, joining or a replacement. */
+    private record Applying(Inspection found, Optional<Stop> problem) implements State {}
+
+    private record Running(Inspection found, Bootstrap bootstrap) implements State {}
+
+    private record Ended(Stop reason) implements State {}
 
     private final Mode mode;
     private final MemberDirectory directory;
+    private final ClusterLookup lookup;
     private final Admission admission;
     private final MemberRunner runner;
     private final Executor steps;
@@ -64,9 +90,16 @@ public final class LifeCycle {
     private boolean hasRun;
 
     /** @param steps runs one task at a time, and lets it block */
-    public LifeCycle(Mode mode, MemberDirectory directory, Admission admission, MemberRunner runner, Executor steps) {
+    public LifeCycle(
+            Mode mode,
+            MemberDirectory directory,
+            ClusterLookup lookup,
+            Admission admission,
+            MemberRunner runner,
+            Executor steps) {
         this.mode = mode;
         this.directory = directory;
+        this.lookup = lookup;
         this.admission = admission;
         this.runner = runner;
         this.steps = steps;
@@ -74,7 +107,7 @@ public final class LifeCycle {
 
     /** Call it once. The stage completes, on the executor, with the reason why the process exits. */
     public CompletionStage<Stop> start() {
-        steps.execute(() -> step(() -> decide(inspect(), Optional.empty())));
+        step(Inspecting::new);
         return end.minimalCompletionStage();
     }
 
@@ -82,7 +115,7 @@ public final class LifeCycle {
     public boolean continuesAfter(Stop stop) {
         return switch (stop.kind()) {
             case REMOVED, DATA_LOST -> mode == Mode.REJOIN;
-            case DIRECTORY_REPLACED -> mode != Mode.MANUAL;
+            case DIRECTORY_REPLACED -> mode.applies();
             case FAILED -> false;
         };
     }
@@ -103,21 +136,40 @@ public final class LifeCycle {
         }
     }
 
-    private void step(Runnable action) {
-        try {
-            action.run();
-        } catch (RuntimeException failure) {
-            end.complete(new Stop(Stop.Kind.FAILED, failure));
+    private void step(Supplier<State> next) {
+        steps.execute(() -> {
+            try {
+                enter(next.get());
+            } catch (RuntimeException failure) {
+                enter(new Ended(new Stop(Stop.Kind.FAILED, failure)));
+            }
+        });
+    }
+
+    private void enter(State state) {
+        if (state instanceof Inspecting) {
+            enter(decide(inspect(), Optional.empty()));
+        } else if (state instanceof Restarting restarting) {
+            enter(restart(restarting.found()));
+        } else if (state instanceof Bootstrapping bootstrapping) {
+            bootstrap(bootstrapping.found());
+        } else if (state instanceof Applying applying) {
+            apply(applying.found(), applying.problem());
+        } else if (state instanceof Running running) {
+            then(runner.run(running.bootstrap()), stop -> onStopped(running.found(), stop));
+        } else {
+            end.complete(((Ended) state).reason());
         }
     }
 
-    private <T> void then(CompletionStage<T> stage, Consumer<T> next) {
-        stage.whenComplete((result, failure) -> steps.execute(() -> step(() -> {
+    private <T> void then(CompletionStage<T> stage, Function<T, State> next) {
+        stage.whenComplete((result, failure) -> step(() -> {
             if (failure != null) {
-                throw new CompletionException(failure);
+                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                throw cause instanceof RuntimeException known ? known : new CompletionException(cause);
             }
-            next.accept(result);
-        })));
+            return next.apply(result);
+        }));
     }
 
     private Inspection inspect() {
@@ -128,20 +180,18 @@ public final class LifeCycle {
     }
 
     /** @param stop why a member has just stopped on this data */
-    private void decide(Inspection found, Optional<Stop> stop) {
+    private State decide(Inspection found, Optional<Stop> stop) {
         Optional<Stop> problem = stop.or(() -> found.damage().map(Stop::of))
                 .or(() -> found.lostMark().filter(mark -> mode == Mode.REJOIN).map(LifeCycle::markedLost));
-        if (problem.isPresent() && !continuesAfter(problem.get())) {
-            end.complete(problem.get());
-        } else if (problem.isEmpty()
-                && (mode == Mode.MANUAL
-                        || found.identity().filter(Identity::started).isPresent())) {
-            restart(found);
-        } else if (isRemoval(problem) && found.identity().isEmpty()) {
-            end.complete(problem.get()); // The member kept its data in memory, so nothing was rolled back.
-        } else {
-            apply(found, problem);
+        if (problem.isPresent()) {
+            // A removed member without an identity kept its data in memory, so nothing was rolled back.
+            boolean staysOut = isRemoval(problem) && found.identity().isEmpty();
+            return continuesAfter(problem.get()) && !staysOut ? new Applying(found, problem) : new Ended(problem.get());
         }
+        if (found.identity().filter(Identity::started).isPresent()) {
+            return new Restarting(found);
+        }
+        return mode.applies() ? new Applying(found, problem) : new Bootstrapping(found);
     }
 
     private static Stop markedLost(String reason) {
@@ -152,9 +202,31 @@ public final class LifeCycle {
         return problem.filter(stop -> stop.kind() == Stop.Kind.REMOVED).isPresent();
     }
 
-    private void restart(Inspection found) {
+    private State restart(Inspection found) {
+        Identity known = found.identity().orElseThrow();
         directory.clearLostMark();
-        run(found, Optional.empty());
+        directory.requireMatchingSettings();
+        directory.record(known.clusterId(), known.memberId());
+        if (mode != Mode.FORCE_NEW) {
+            return new Running(found, new Bootstrap.Restart());
+        }
+        LOG.warn("--force-new-cluster makes this member the only member of its cluster; remove the"
+                + " flag before the next restart, delete the data of all other members, and add them"
+                + " again as new members");
+        return new Running(found, new Bootstrap.ForceNew());
+    }
+
+    private void bootstrap(Inspection found) {
+        directory.clearLostMark();
+        directory.requireMatchingSettings();
+        if (mode == Mode.FORCE_NEW) {
+            throw new ComponentException("--force-new-cluster needs the data of an existing member, but " + found.path()
+                    + " has none; check --data-dir");
+        }
+        then(BootstrapRules.decide(lookup, found.identity().filter(Identity::promised)), member -> {
+            directory.record(member.clusterId(), member.id());
+            return new Running(found, member.bootstrap());
+        });
     }
 
     private void apply(Inspection found, Optional<Stop> problem) {
@@ -207,14 +279,9 @@ public final class LifeCycle {
                 .isPresent();
     }
 
-    private void run(Inspection found, Optional<Bootstrap> admitted) {
-        then(runner.run(admitted), stop -> onStopped(found, stop));
-    }
-
-    private void onStopped(Inspection before, Stop stop) {
+    private State onStopped(Inspection before, Stop stop) {
         if (!continuesAfter(stop)) {
-            end.complete(stop);
-            return;
+            return new Ended(stop);
         }
         evidence.confirmExistence();
         Inspection now = inspect();
@@ -222,7 +289,8 @@ public final class LifeCycle {
         if (!sameVolume) {
             refuseSecondCluster(before, now, stop);
         }
-        decide(now, Optional.of(stop).filter(cause -> sameVolume && cause.kind() != Stop.Kind.DIRECTORY_REPLACED));
+        return decide(
+                now, Optional.of(stop).filter(cause -> sameVolume && cause.kind() != Stop.Kind.DIRECTORY_REPLACED));
     }
 
     /**
@@ -278,25 +346,26 @@ public final class LifeCycle {
             found = now.volume().equals(found.volume()) ? now : found;
         }
 
-        void follow(Decision decision) {
+        State follow(Decision decision) {
             if (decision instanceof Decision.DirectoryChanged || !isUnchanged()) {
                 LOG.info("the data directory has changed; inspecting it again");
-                decide(inspect(), Optional.empty());
+                return new Inspecting();
             } else if (decision instanceof Decision.Found) {
                 LOG.info("all founders have confirmed that the cluster is new");
-                enter(new Bootstrap.New(application.founders().orElseThrow().membership()));
+                return run(
+                        new Bootstrap.New(application.founders().orElseThrow().membership()));
             } else if (decision instanceof Decision.Join join) {
-                join(join);
+                return join(join);
             } else if (decision instanceof Decision.Refused refused) {
                 throw new ComponentException(refused.message());
             } else if (decision instanceof Decision.NoOtherMember) {
-                withoutOtherMember();
+                return withoutOtherMember();
             } else {
-                end.complete(Stop.removed());
+                return new Ended(Stop.removed());
             }
         }
 
-        private void join(Decision.Join join) {
+        private State join(Decision.Join join) {
             if (!hasIdentity(found, join.clusterId(), join.id()) && (problem.isPresent() || found.hasData())) {
                 directory.setDataAside();
             }
@@ -304,21 +373,17 @@ public final class LifeCycle {
             LogFields.at(LOG, Level.INFO)
                     .addKeyValue("member-id", join.id())
                     .log("admitted to the cluster; catching up");
-            enter(new Bootstrap.Join(join.membership()));
+            return run(new Bootstrap.Join(join.membership()));
         }
 
-        private void enter(Bootstrap bootstrap) {
-            if (isUnchanged()) {
-                run(found, Optional.of(bootstrap));
-            } else {
-                follow(new Decision.DirectoryChanged());
-            }
+        private State run(Bootstrap bootstrap) {
+            return isUnchanged() ? new Running(found, bootstrap) : follow(new Decision.DirectoryChanged());
         }
 
         /** No other copy of the data is known. A member that has only its log left can rebuild its storage from it. */
-        private void withoutOtherMember() {
+        private State withoutOtherMember() {
             if (problem.isEmpty()) {
-                restart(found);
+                return new Bootstrapping(found);
             } else if (found.lostMark().isPresent()) {
                 throw new ComponentException(problem.get().finding() + ". No other member has called that could replace"
                         + " this one. Start the others; or, if it is the only member, restore a backup, run kvorumutl"

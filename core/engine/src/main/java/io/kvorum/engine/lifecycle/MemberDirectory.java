@@ -18,7 +18,7 @@ public interface MemberDirectory {
     /** Fails if a replacement could not solve the problem, for example for lack of space. */
     void requireReplaceable();
 
-    /** Writes the identity of a member that has not voted or acknowledged anything yet, unless the directory already has it. */
+    /** Writes the identity of a new member. If the directory already has these IDs, it updates only the name of the log. */
     void record(long clusterId, MemberId id);
 
     /** Moves the data aside, which leaves the directory empty and deletes nothing. */

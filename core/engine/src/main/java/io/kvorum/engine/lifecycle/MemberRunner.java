@@ -1,7 +1,6 @@
 package io.kvorum.engine.lifecycle;
 
 import io.kvorum.spi.consensus.Bootstrap;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Builds and runs members for the {@link LifeCycle}, one after another. Both methods may block. */
@@ -11,11 +10,10 @@ public interface MemberRunner {
     void prepare();
 
     /**
-     * Starts a member in the directory that was inspected last. If the member halts, the runner calls {@link LifeCycle#onHalt} before
+     * Starts the member of the directory that was inspected last. If the member halts, the runner calls {@link LifeCycle#onHalt} before
      * closing the member.
      *
-     * @param admitted how the member founds or joins its cluster; empty if the data directory and the settings decide, as in etcd
      * @return completes when the member has failed to start or has halted, and is closed
      */
-    CompletionStage<Stop> run(Optional<Bootstrap> admitted);
+    CompletionStage<Stop> run(Bootstrap bootstrap);
 }

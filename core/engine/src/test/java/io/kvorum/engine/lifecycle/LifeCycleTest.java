@@ -17,6 +17,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,7 +151,7 @@ final class LifeCycleTest {
     }
 
     /** Records what the life cycle does. The test completes the latest application or run. */
-    @SuppressWarnings("NullAway.Init")
+    @SuppressWarnings("NullAway") // No test here bootstraps, so the lookup is null; BirthTest covers that state.
     private static final class Host implements MemberDirectory, Admission, MemberRunner {
         final List<String> events = new ArrayList<>();
         final LifeCycle lifeCycle;
@@ -162,7 +163,7 @@ final class LifeCycleTest {
 
         Host(Mode mode, Volume volume) {
             visible = volume;
-            lifeCycle = new LifeCycle(mode, this, this, this, Runnable::run);
+            lifeCycle = new LifeCycle(mode, this, null, this, this, Runnable::run);
             end = lifeCycle.start().toCompletableFuture();
         }
 
@@ -170,7 +171,13 @@ final class LifeCycleTest {
         public Inspection inspect() {
             String fingerprint = visible.name + visible.identity + visible.lostMark + visible.files;
             return new Inspection(
-                    visible.name, fingerprint, visible.identity, visible.files > 0, Optional.empty(), visible.lostMark);
+                    Path.of("data"),
+                    visible.name,
+                    fingerprint,
+                    visible.identity,
+                    visible.files > 0,
+                    Optional.empty(),
+                    visible.lostMark);
         }
 
         @Override
@@ -181,8 +188,10 @@ final class LifeCycleTest {
 
         @Override
         public void record(long clusterId, MemberId id) {
-            events.add("record " + id.value());
-            visible.identity = Optional.of(new Identity(CLUSTER, id, false, false));
+            if (visible.identity.filter(known -> known.memberId().equals(id)).isEmpty()) {
+                events.add("record " + id.value());
+                visible.identity = Optional.of(new Identity(CLUSTER, id, false, false));
+            }
         }
 
         @Override
@@ -234,9 +243,11 @@ final class LifeCycleTest {
         public void prepare() {}
 
         @Override
-        public CompletionStage<Stop> run(Optional<Bootstrap> admitted) {
-            events.add(admitted.map(bootstrap -> "run " + bootstrap.getClass().getSimpleName())
-                    .orElse("restart"));
+        public CompletionStage<Stop> run(Bootstrap bootstrap) {
+            events.add(
+                    bootstrap instanceof Bootstrap.Restart
+                            ? "restart"
+                            : "run " + bootstrap.getClass().getSimpleName());
             stop = new CompletableFuture<>();
             return stop;
         }

@@ -1,11 +1,12 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.engine.lifecycle.RunningCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Asks members about their cluster, before this one belongs to it. Calls block. */
-public interface ClusterInquiry {
+public interface ClusterInquiry extends AutoCloseable {
     /**
      * Asks those who listen at peer URLs, all at once, who belongs to their cluster.
      *
@@ -24,4 +25,7 @@ public interface ClusterInquiry {
      * @return empty if nobody answers in time, or nothing was agreed upon yet
      */
     Optional<String> askClusterVersion(String url, Duration limit);
+
+    @Override
+    default void close() {}
 }

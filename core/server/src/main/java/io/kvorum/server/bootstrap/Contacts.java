@@ -40,8 +40,7 @@ public final class Contacts {
             boolean mayHaveMoved = hasRun || listed.urlsByName().containsKey(name);
             if (isListed(listed, name, own, names, mayHaveMoved || joins)) {
                 own = listed.require(name);
-                founders = Optional.of(founders(
-                        FoundingCluster.of(listed, name, configuration.get(ClusterSettings.INITIAL_CLUSTER_TOKEN))));
+                founders = Optional.of(listed.founders(name, configuration.get(ClusterSettings.INITIAL_CLUSTER_TOKEN)));
             }
         }
         others.removeAll(own);
@@ -59,7 +58,7 @@ public final class Contacts {
 
     /** For a founder that is about to be restored from a snapshot. */
     public static Application beforeRestore(Configuration configuration, NameService names) {
-        Founders founders = founders(FirstStart.restored(configuration, names));
+        Founders founders = FirstStart.restored(configuration, names);
         return new Application(
                 configuration.get(MemberSettings.NAME),
                 founders.membership().find(founders.ownId()).orElseThrow().peerUrls(),
@@ -70,10 +69,6 @@ public final class Contacts {
                 false,
                 Optional.empty(),
                 new LocalData.ToBeRestored());
-    }
-
-    private static Founders founders(FoundingCluster cluster) {
-        return new Founders(cluster.clusterId(), cluster.ownId(), cluster.membership());
     }
 
     private static boolean isListed(

@@ -1,6 +1,8 @@
 package io.kvorum.server.bootstrap;
 
-import io.kvorum.server.bootstrap.RunningCluster.KnownMember;
+import io.kvorum.engine.join.Founders;
+import io.kvorum.engine.lifecycle.ClusterLookup;
+import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Release;
 import io.kvorum.server.config.setting.ClusterSettings;
@@ -9,11 +11,17 @@ import io.kvorum.server.plugin.Part;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusFactory;
+import io.kvorum.spi.consensus.ExternalIdentity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The first start of a member: what its settings, DNS, a registry and the other members say about its cluster. */
-final class FirstStart {
+public final class FirstStart implements ClusterLookup {
     /**
      * For the answers of all members; a port where nobody listens refuses at once. etcd gives a founder one second: on a busy
      * machine he misses the answer that he was here before, founds again, and votes a second time.
@@ -22,49 +30,75 @@ final class FirstStart {
 
     private final Configuration configuration;
     private final NameService names;
-    private final ClusterInquiry inquiry;
+    private final Supplier<ClusterInquiry> inquiries;
     private final String name;
     private final List<String> advertised;
 
-    FirstStart(Configuration configuration, NameService names, ClusterInquiry inquiry) {
+    public FirstStart(Configuration configuration, NameService names, Supplier<ClusterInquiry> inquiries) {
         this.configuration = configuration;
         this.names = names;
-        this.inquiry = inquiry;
+        this.inquiries = inquiries;
         this.name = configuration.get(MemberSettings.NAME);
         this.advertised = advertised(configuration);
     }
 
     /** The new cluster whose members begin with a restored state; none of them has started, so nobody is asked. */
-    static FoundingCluster restored(Configuration configuration, NameService names) {
-        return FoundingCluster.of(
-                founders(configuration, names), configuration.get(MemberSettings.NAME), token(configuration));
+    static Founders restored(Configuration configuration, NameService names) {
+        return founders(configuration, names).founders(configuration.get(MemberSettings.NAME), token(configuration));
     }
 
-    /** The new cluster that this member founds with others (C61 to C63). */
-    FoundingCluster found() {
-        String token = token(configuration);
+    @Override
+    public boolean expectsExistingCluster() {
+        return configuration.get(ClusterSettings.INITIAL_CLUSTER_STATE).equals("existing");
+    }
+
+    @Override
+    public boolean listsMembers() {
+        return Stream.of(
+                        ClusterSettings.INITIAL_CLUSTER,
+                        ClusterSettings.DISCOVERY_SRV,
+                        ClusterSettings.DISCOVERY_ENDPOINTS)
+                .anyMatch(key -> !configuration.get(key).isEmpty());
+    }
+
+    @Override
+    public Optional<ExternalIdentity> identify(boolean mayFound) {
+        Part part = configuration.parts().consensus();
+        return part.call(
+                () -> ((ConsensusFactory) part.factory()).identify(configuration.of(part), advertised, mayFound));
+    }
+
+    @Override
+    public Founders listedFounders() {
         InitialCluster listed = founders(configuration, names);
         requireTransport(listed);
-        FoundingCluster cluster = FoundingCluster.of(listed, name, token);
-        refuseSecondLife(cluster.ownId(), listed);
-        if (!discovers(configuration)) {
-            return cluster;
+        return listed.founders(name, token(configuration));
+    }
+
+    @Override
+    public CompletionStage<List<RunningCluster>> askOtherFounders(Founders listed) {
+        Part consensus = configuration.parts().consensus();
+        if (consensus.call(() -> ((ConsensusFactory) consensus.factory()).allowsSecondLife())) {
+            return CompletableFuture.completedFuture(List.of());
         }
-        InitialCluster complete = discover(cluster.ownId());
+        try (ClusterInquiry inquiry = inquiries.get()) {
+            return CompletableFuture.completedFuture(inquiry.askMembersIfRunning(listed.urlsOfOthers(), INQUIRY));
+        }
+    }
+
+    @Override
+    public Founders discover(Founders listed) {
+        if (!discovers(configuration)) {
+            return listed;
+        }
+        InitialCluster complete = register(listed.ownId());
         complete.require(name);
         requireTransport(complete);
-        return FoundingCluster.of(complete, name, token);
+        return complete.founders(name, token(configuration));
     }
 
-    /** The running cluster that knows this member already (C64). */
-    JoinedCluster join() {
-        JoinedCluster joined = joinAgain();
-        refuseSecondLife(joined.ownId(), joined.cluster());
-        return joined;
-    }
-
-    /** The same for a member whose first attempt was cut short. */
-    JoinedCluster joinAgain() {
+    @Override
+    public CompletionStage<Added> findCluster() {
         if (discovers(configuration)) {
             throw new ComponentException("discovery URL should not be set when joining existing initial cluster");
         }
@@ -72,13 +106,15 @@ final class FirstStart {
         listed.require(name);
         listed.requireDistinctUrls("initial cluster");
         requireTransport(listed);
-        JoinedCluster joined = match(listed);
-        new VersionCheck(inquiry, Release.ETCD_VERSION).require(joined);
-        return joined;
+        try (ClusterInquiry inquiry = inquiries.get()) {
+            JoinedCluster joined = match(listed, inquiry);
+            new VersionCheck(inquiry, Release.ETCD_VERSION).require(joined);
+            return CompletableFuture.completedFuture(new Added(joined.cluster(), joined.ownId()));
+        }
     }
 
     /** A member that answers may not have heard of this one yet: then another has. */
-    private JoinedCluster match(InitialCluster listed) {
+    private JoinedCluster match(InitialCluster listed, ClusterInquiry inquiry) {
         ComponentException mismatch = new ComponentException("cannot fetch cluster info from peer urls: could not"
                 + " retrieve cluster information from the given URLs");
         for (RunningCluster running : inquiry.askMembers(listed.urlsOfOthers(name), INQUIRY)) {
@@ -131,7 +167,7 @@ final class FirstStart {
                 discovers(configuration) ? ClusterSettings.DISCOVERY_TOKEN : ClusterSettings.INITIAL_CLUSTER_TOKEN);
     }
 
-    private InitialCluster discover(MemberId ownId) {
+    private InitialCluster register(MemberId ownId) {
         try (Registry registry = new GrpcRegistry(configuration)) {
             return new TokenDiscovery(registry, token(configuration), ownId, FirstStart::pause)
                     .join(InitialCluster.entries(name, advertised));
@@ -144,33 +180,6 @@ final class FirstStart {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new ComponentException("interrupted while waiting for other members", interrupted);
-        }
-    }
-
-    /** One who has heard of the first life is enough; others may have missed it. */
-    private void refuseSecondLife(MemberId ownId, InitialCluster listed) {
-        Part consensus = configuration.parts().consensus();
-        if (consensus.call(() -> ((ConsensusFactory) consensus.factory()).allowsSecondLife())) {
-            return;
-        }
-        inquiry.askMembersIfRunning(listed.urlsOfOthers(name), INQUIRY)
-                .forEach(running -> refuseSecondLife(ownId, running));
-    }
-
-    /** A member that lost its data may have voted with them: with none it could vote a second time (C62). */
-    private static void refuseSecondLife(MemberId ownId, RunningCluster running) {
-        if (running.find(ownId).filter(KnownMember::started).isPresent()) {
-            throw new ComponentException(
-                    "member " + ownId
-                            + " has already been bootstrapped; restore its data directory, or start it with --auto-rejoin to have it replaced");
-        }
-        // It would begin, write a directory, and be sent away a second later. Its id comes from its addresses, so this
-        // is one that was
-        // replaced at its place.
-        if (running.removed().contains(ownId)) {
-            throw new ComponentException(
-                    "member " + ownId + " has been removed from this cluster: after \"member add\", start"
-                            + " the new one with --initial-cluster-state=existing");
         }
     }
 }

@@ -1,7 +1,12 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.engine.cluster.MemberIds;
+import io.kvorum.engine.join.Founders;
 import io.kvorum.server.config.setting.UrlList;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.Membership;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -109,5 +114,15 @@ record InitialCluster(String text, Map<String, List<String>> urlsByName) {
 
     static String entries(String name, List<String> urls) {
         return String.join(",", urls.stream().map(url -> name + "=" + url).toList());
+    }
+
+    /** The IDs follow from the peer URLs and the token (R270), so every founder computes the same ones. */
+    Founders founders(String ownName, String token) {
+        MemberId own = MemberIds.founding(require(ownName), token);
+        List<Member> members = urlsByName.values().stream()
+                .map(urls -> new Member(MemberIds.founding(urls, token), urls, false))
+                .toList();
+        return new Founders(
+                MemberIds.cluster(members.stream().map(Member::id).toList()), own, new Membership(members, List.of()));
     }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.server.bootstrap;
 
-import io.kvorum.server.bootstrap.RunningCluster.KnownMember;
+import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.engine.lifecycle.RunningCluster.KnownMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.engine.lifecycle.RunningCluster.KnownMember;
 import io.kvorum.formats.log.LogFields;
-import io.kvorum.server.bootstrap.RunningCluster.KnownMember;
 import io.kvorum.spi.ComponentException;
 import java.time.Duration;
 import java.util.Optional;

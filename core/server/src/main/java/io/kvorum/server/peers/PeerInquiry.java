@@ -1,15 +1,13 @@
 package io.kvorum.server.peers;
 
 import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.ClusterInquiry;
-import io.kvorum.server.bootstrap.RunningCluster;
-import io.kvorum.server.bootstrap.RunningCluster.KnownMember;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.Bytes;
-import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerTarget;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.tls.HandshakeFailure;
@@ -31,7 +29,7 @@ import org.slf4j.event.Level;
  * Asks by the chosen peer transport, as a stranger. Transport and threads come with the first question; after
  * {@link #close} the member's own take their place.
  */
-public final class PeerInquiry implements ClusterInquiry, AutoCloseable {
+public final class PeerInquiry implements ClusterInquiry {
     private static final Logger LOG = LoggerFactory.getLogger(PeerInquiry.class);
 
     /** A transport keeps its deadline itself; this is for one that does not. */
@@ -60,10 +58,12 @@ public final class PeerInquiry implements ClusterInquiry, AutoCloseable {
     private List<RunningCluster> askMembers(List<String> urls, Duration limit, Level unreachable) {
         List<RunningCluster> answers = new ArrayList<>();
         ask(MembersProtocol.MEMBERS_CHANNEL, urls, limit)
-                .forEach(
-                        question -> answer(question, unreachable, answer -> read(MembersProtocol.decodeMembers(answer)))
-                                .filter(known -> !known.members().isEmpty())
-                                .ifPresent(answers::add));
+                .forEach(question -> answer(
+                                question,
+                                unreachable,
+                                answer -> RunningCluster.of(MembersProtocol.decodeMembers(answer)))
+                        .filter(known -> !known.members().isEmpty())
+                        .ifPresent(answers::add));
         return answers;
     }
 
@@ -128,20 +128,6 @@ public final class PeerInquiry implements ClusterInquiry, AutoCloseable {
                 .map(handshake -> text + ": " + handshake)
                 .orElse(text)
                 .replaceAll("\\s+", " ");
-    }
-
-    private static RunningCluster read(MembersProtocol.Members answer) {
-        return new RunningCluster(
-                answer.clusterId(),
-                answer.members().stream()
-                        .map(member -> new KnownMember(
-                                new MemberId(member.getID()),
-                                member.getName(),
-                                member.getPeerURLsList(),
-                                member.getClientURLsList(),
-                                member.getIsLearner()))
-                        .toList(),
-                answer.removed());
     }
 
     @Override

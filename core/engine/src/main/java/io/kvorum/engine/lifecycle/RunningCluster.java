@@ -1,5 +1,6 @@
-package io.kvorum.server.bootstrap;
+package io.kvorum.engine.lifecycle;
 
+import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
@@ -32,7 +33,7 @@ public record RunningCluster(long clusterId, List<KnownMember> members, List<Mem
         }
 
         /** Whether it told the cluster about itself once. */
-        boolean started() {
+        public boolean started() {
             return !clientUrls.isEmpty();
         }
 
@@ -44,11 +45,25 @@ public record RunningCluster(long clusterId, List<KnownMember> members, List<Mem
         }
     }
 
-    Optional<KnownMember> find(MemberId id) {
+    public static RunningCluster of(MembersProtocol.Members answer) {
+        return new RunningCluster(
+                answer.clusterId(),
+                answer.members().stream()
+                        .map(member -> new KnownMember(
+                                new MemberId(member.getID()),
+                                member.getName(),
+                                member.getPeerURLsList(),
+                                member.getClientURLsList(),
+                                member.getIsLearner()))
+                        .toList(),
+                answer.removed());
+    }
+
+    public Optional<KnownMember> find(MemberId id) {
         return members.stream().filter(member -> member.id().equals(id)).findFirst();
     }
 
-    Membership membership() {
+    public Membership membership() {
         return new Membership(
                 members.stream()
                         .map(member -> new Member(member.id(), member.peerUrls(), member.learner()))
@@ -56,7 +71,7 @@ public record RunningCluster(long clusterId, List<KnownMember> members, List<Mem
                 removed);
     }
 
-    static String spaced(List<String> words) {
+    public static String spaced(List<String> words) {
         return "[" + String.join(" ", words) + "]";
     }
 

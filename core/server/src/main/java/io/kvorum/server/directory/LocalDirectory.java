@@ -1,16 +1,11 @@
-package io.kvorum.server.bootstrap;
+package io.kvorum.server.directory;
 
 import io.kvorum.engine.join.LocalData;
 import io.kvorum.engine.lifecycle.Inspection;
 import io.kvorum.engine.lifecycle.MemberDirectory;
 import io.kvorum.formats.log.LogFields;
-import io.kvorum.server.config.Configuration;
-import io.kvorum.server.config.setting.MemberSettings;
-import io.kvorum.server.directory.DataDirectory;
-import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +18,7 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalDirectory.class);
 
-    private final Configuration configuration;
+    private final Source source;
     private final boolean acceptsDamage;
 
     private @Nullable DataDirectory open;
@@ -31,19 +26,16 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
     private String fingerprint = "";
 
     /** @param acceptsDamage whether a directory without a readable identity is opened, so that its member can be replaced */
-    public LocalDirectory(Configuration configuration, boolean acceptsDamage) {
-        this.configuration = configuration;
+    public LocalDirectory(Source source, boolean acceptsDamage) {
+        this.source = source;
         this.acceptsDamage = acceptsDamage;
     }
 
-    /** Opens and locks the directory; the caller closes it. Blocks. */
-    public static DataDirectory open(Configuration configuration, boolean damaged) {
-        Optional<Path> log = Optional.of(configuration.get(MemberSettings.WAL_DIR))
-                .filter(text -> !text.isEmpty())
-                .map(Path::of);
-        DataDirectory directory = DataDirectory.open(Path.of(configuration.dataDirectory()), log, damaged);
-        directory.warnings().forEach(LOG::warn);
-        return directory;
+    public interface Source {
+        /** Opens and locks the directory; {@code damaged} accepts a missing or damaged identity file. */
+        DataDirectory open(boolean damaged);
+
+        PluginNames plugins();
     }
 
     /** The directory that was inspected last. */
@@ -72,19 +64,20 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
                         known.memberId(),
                         known.stage() != NodeIdentity.Stage.BEGUN,
                         known.started()));
-        return new Inspection(open.volume(), fingerprint, identity, open.holdsData(), damage, open.lostMark());
+        return new Inspection(
+                open.root(), open.volume(), fingerprint, identity, open.holdsData(), damage, open.lostMark());
     }
 
     private void reopen() {
         close();
         try {
-            open = open(configuration, false);
+            open = source.open(false);
             damage = Optional.empty();
         } catch (ComponentException failure) {
             if (!acceptsDamage || LocalData.lossIn(failure).isEmpty()) {
                 throw failure;
             }
-            open = open(configuration, true);
+            open = source.open(true);
             damage = Optional.of(failure);
         }
         fingerprint = open.fingerprint();
@@ -97,7 +90,7 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
             current().requireRestored();
         }
         if (identity.filter(known -> known.stage() != NodeIdentity.Stage.BEGUN).isPresent()) {
-            Birth.requireSameParts(configuration, current());
+            source.plugins().requireReadable(identity.get(), current());
         }
     }
 
@@ -110,7 +103,7 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
     public synchronized void record(long clusterId, MemberId id) {
         // If the directory has been replaced, the next inspection opens the new one.
         if (!isReplaced()) {
-            Birth.record(configuration, current(), clusterId, id);
+            source.plugins().record(current(), clusterId, id);
             damage = Optional.empty();
             fingerprint = current().fingerprint();
         }

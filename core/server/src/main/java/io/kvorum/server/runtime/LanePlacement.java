@@ -46,15 +46,4 @@ final class LanePlacement {
     static int priorityOf(LaneKind kind) {
         return kind == LaneKind.BACKGROUND ? Thread.MIN_PRIORITY : Thread.NORM_PRIORITY;
     }
-
-    /** The kind of a lane whose owner does not say it: parts that were built before there were kinds say it by the name. */
-    static LaneKind kindOf(String lane) {
-        return switch (lane) {
-            case "raft", "apply", "read-gate" -> LaneKind.CALLS;
-            case "lease", "lease-gate", "sweep" -> LaneKind.UPKEEP;
-            case "wal" -> LaneKind.LOG;
-            case "snapshot", "storage-rebuild", "peer-snapshot-send", "peer-snapshot-receive" -> LaneKind.BACKGROUND;
-            default -> LaneKind.WAITING;
-        };
-    }
 }

@@ -113,7 +113,7 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
 
     @Override
     public Lane lane(String name, int capacity) {
-        return lane(name, capacity, LanePlacement.kindOf(name));
+        return lane(name, capacity, LaneKind.WAITING);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kvorum.spi.runtime.Signal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +37,7 @@ final class ThreadedNodeRuntimeTest {
     void tasksOfManyProducersRunOneAtATimeAndEachProducersInOrder() throws Exception {
         int producers = 4;
         int tasks = 50_000;
-        Lane lane = runtime.lane("apply", 64);
+        Lane lane = runtime.lane("apply", 64, LaneKind.CALLS);
         List<List<Integer>> seen = new ArrayList<>();
         for (int i = 0; i < producers; i++) {
             seen.add(new ArrayList<>());
@@ -86,7 +87,7 @@ final class ThreadedNodeRuntimeTest {
 
     @Test
     void aSignalRunsAfterEachRaiseAndSeesWhatWasPublished() throws Exception {
-        Lane lane = runtime.lane("raft", 4);
+        Lane lane = runtime.lane("raft", 4, LaneKind.CALLS);
         AtomicLong published = new AtomicLong();
         AtomicLong seen = new AtomicLong();
         AtomicInteger runs = new AtomicInteger();
@@ -108,7 +109,7 @@ final class ThreadedNodeRuntimeTest {
 
     @Test
     void aSignalIsNotRefusedByAFullLane() throws Exception {
-        Lane lane = runtime.lane("raft", 1);
+        Lane lane = runtime.lane("raft", 1, LaneKind.CALLS);
         CountDownLatch release = new CountDownLatch(1);
         CountDownLatch running = new CountDownLatch(1);
         lane.offer(() -> {
@@ -125,14 +126,14 @@ final class ThreadedNodeRuntimeTest {
 
     @Test
     void lanesThatShareAThreadKnowWhichOfThemRuns() throws Exception {
-        Lane raft = runtime.lane("raft", 10);
-        Lane apply = runtime.lane("apply", 10);
+        Lane raft = runtime.lane("raft", 10, LaneKind.CALLS);
+        Lane apply = runtime.lane("apply", 10, LaneKind.CALLS);
         CompletableFuture<List<Boolean>> onRaft = new CompletableFuture<>();
         raft.offer(() -> onRaft.complete(List.of(raft.isCurrent(), apply.isCurrent())));
         assertThat(onRaft.get(60, TimeUnit.SECONDS)).containsExactly(true, false);
         assertThat(raft.isCurrent()).isFalse();
         assertThatThrownBy(raft::requireCurrent).hasMessageContaining("must run on lane raft");
-        assertThat(runtime.lane("raft", 99)).isSameAs(raft);
+        assertThat(runtime.lane("raft", 99, LaneKind.CALLS)).isSameAs(raft);
     }
 
     /** One thread does all of a single write, as soon as the other one has gone to sleep. */
@@ -141,10 +142,14 @@ final class ThreadedNodeRuntimeTest {
         awaitOneThreadFor(runtime.lane("decisions", 10, LaneKind.CALLS), runtime.lane("journal", 10, LaneKind.LOG));
     }
 
-    /** A part that was built before lanes had kinds is as fast as before. */
     @Test
-    void lanesWithoutAKindHaveTheOneThatTheirNameStoodFor() throws Exception {
-        awaitOneThreadFor(runtime.lane("apply", 10), runtime.lane("wal", 10));
+    void aLaneWithoutAKindHasItsOwnThreadWhateverItsName() {
+        for (String name : List.of("raft", "lease", "wal", "snapshot")) {
+            CompletableFuture<Thread> thread = new CompletableFuture<>();
+            runtime.lane(name, 1).offer(() -> thread.complete(Thread.currentThread()));
+            assertThat(thread.join().getName()).isEqualTo("kvorum-" + name);
+            assertThat(thread.join().getPriority()).isEqualTo(Thread.NORM_PRIORITY);
+        }
     }
 
     private static void awaitOneThreadFor(Lane apply, Lane wal) throws Exception {
@@ -162,7 +167,7 @@ final class ThreadedNodeRuntimeTest {
     /** Who has no lane {@code wal} may append on the machine's lane: a log knows its writer by the thread (WAL-1). */
     @Test
     void withoutALaneOfTheLogTheOthersKeepTheirThread() throws Exception {
-        Lane apply = runtime.lane("apply", 10);
+        Lane apply = runtime.lane("apply", 10, LaneKind.CALLS);
         for (int i = 0; i < 10; i++) {
             CompletableFuture<String> thread = new CompletableFuture<>();
             apply.offer(() -> thread.complete(Thread.currentThread().getName()));
@@ -172,10 +177,10 @@ final class ThreadedNodeRuntimeTest {
 
     @Test
     void theOtherThreadRunsThemWhileTheLogIsBusy() throws Exception {
-        Lane apply = runtime.lane("apply", 10);
+        Lane apply = runtime.lane("apply", 10, LaneKind.CALLS);
         CountDownLatch syncing = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        runtime.lane("wal", 10).offer(() -> {
+        runtime.lane("wal", 10, LaneKind.LOG).offer(() -> {
             syncing.countDown();
             awaitQuietly(release);
         });
@@ -190,8 +195,8 @@ final class ThreadedNodeRuntimeTest {
     @Test
     @Timeout(900)
     void nothingIsForgottenBetweenTheThreads() throws Exception {
-        Lane apply = runtime.lane("apply", 10);
-        Lane wal = runtime.lane("wal", 10);
+        Lane apply = runtime.lane("apply", 10, LaneKind.CALLS);
+        Lane wal = runtime.lane("wal", 10, LaneKind.LOG);
         int[] turns = {0};
         CountDownLatch done = new CountDownLatch(1);
         Signal[] signals = new Signal[2];
@@ -217,16 +222,16 @@ final class ThreadedNodeRuntimeTest {
     @Test
     void onlyALaneThatCallsDependOnCountsAsStuck() throws Exception {
         CountDownLatch release = new CountDownLatch(1);
-        for (String name : List.of("snapshot", "apply")) {
+        for (LaneKind kind : List.of(LaneKind.BACKGROUND, LaneKind.CALLS)) {
             assertThat(runtime.laneRunningFor(Duration.ZERO)).isEmpty();
             CountDownLatch running = new CountDownLatch(1);
-            runtime.lane(name, 1).offer(() -> {
+            runtime.lane(kind.name(), 1, kind).offer(() -> {
                 running.countDown();
                 awaitQuietly(release);
             });
             running.await();
         }
-        assertThat(runtime.laneRunningFor(Duration.ZERO)).contains("apply");
+        assertThat(runtime.laneRunningFor(Duration.ZERO)).contains("CALLS");
         assertThat(runtime.stuckLane()).isEmpty();
         release.countDown();
     }
@@ -245,12 +250,12 @@ final class ThreadedNodeRuntimeTest {
 
     @Test
     void clientsGoBeforeSnapshotsAndRebuilds() {
-        for (String lane : List.of("snapshot", "storage-rebuild", "peer-snapshot-send", "peer-snapshot-receive")) {
-            assertThat(priorityOf(runtime.lane(lane, 1))).as(lane).isEqualTo(Thread.MIN_PRIORITY);
-        }
+
         assertThat(priorityOf(runtime.lane("tidying", 1, LaneKind.BACKGROUND))).isEqualTo(Thread.MIN_PRIORITY);
-        for (String lane : List.of("raft", "apply", "wal", "storage-flush", "read-0", "watch")) {
-            assertThat(priorityOf(runtime.lane(lane, 1))).as(lane).isEqualTo(Thread.NORM_PRIORITY);
+        for (LaneKind kind : EnumSet.complementOf(EnumSet.of(LaneKind.BACKGROUND))) {
+            assertThat(priorityOf(runtime.lane(kind.name(), 1, kind)))
+                    .as(kind.name())
+                    .isEqualTo(Thread.NORM_PRIORITY);
         }
     }
 
@@ -298,7 +303,7 @@ final class ThreadedNodeRuntimeTest {
 
     @Test
     void aTaskThatThrowsHaltsTheNodeAndNothingRunsAfterIt() throws Exception {
-        Lane lane = runtime.lane("apply", 10);
+        Lane lane = runtime.lane("apply", 10, LaneKind.CALLS);
         CompletableFuture<ThreadedNodeRuntime.Halt> halted = new CompletableFuture<>();
         runtime.halted().thenAccept(halted::complete);
         AtomicInteger after = new AtomicInteger();
@@ -316,7 +321,7 @@ final class ThreadedNodeRuntimeTest {
 
     @Test
     void closingRunsWhatWaits() throws Exception {
-        Lane lane = runtime.lane("wal", 100);
+        Lane lane = runtime.lane("wal", 100, LaneKind.LOG);
         AtomicInteger ran = new AtomicInteger();
         CountDownLatch release = new CountDownLatch(1);
         lane.offer(() -> awaitQuietly(release));

@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -40,8 +39,6 @@ import java.util.function.UnaryOperator;
  */
 public final class ClusterRun {
     private static final int USERS_ONE_IN = 4;
-    /** On these a member begins to lead, or ends; what others do, they are told. */
-    private static final Set<String> LEADERSHIP_LANES = Set.of("raft", "journal");
 
     private static final Duration HEALING_LIMIT = Duration.ofSeconds(60);
     /** Longest time in which a call that is under way ends, and the longest lease runs out. */
@@ -111,11 +108,7 @@ public final class ClusterRun {
                 coverage,
                 trace);
         healing = settings.selfHealing() ? enableHealing(new Membership(founders, List.of())) : null;
-        simulation.observeTasks((life, lane) -> {
-            if (LEADERSHIP_LANES.contains(lane)) {
-                look(life);
-            }
-        });
+        simulation.observeTasks((life, lane) -> look(life));
     }
 
     private SelfHealing enableHealing(Membership founders) {
@@ -181,6 +174,12 @@ public final class ClusterRun {
         return node;
     }
 
+    private boolean changesMembers() {
+        return settings.membershipChanges()
+                && fleet.nodes().stream()
+                        .allMatch(node -> node.consensusFactory().supportsMembershipChanges());
+    }
+
     private FaultPlan drawPlan() {
         return settings.faultPause().isZero()
                 ? new FaultPlan(List.of())
@@ -197,7 +196,7 @@ public final class ClusterRun {
                 settings.members(),
                 settings.duration(),
                 settings.faultPause(),
-                settings.membershipChanges());
+                changesMembers());
         return shared.faults().isEmpty()
                 ? own
                 : own.withShared(
@@ -222,7 +221,7 @@ public final class ClusterRun {
         try {
             fleet.nodes().forEach(faults::startIfDown);
             population.start();
-            if (settings.membershipChanges() && healing == null) {
+            if (changesMembers() && healing == null) {
                 operator.start();
             }
             faults.schedule(plan);
@@ -344,7 +343,9 @@ public final class ClusterRun {
         SimulatedNode node = fleet.ofLife(life);
         if (node != null) {
             recorder.look(node.id(), node.consensus());
-            if (life.metrics().count("kvorum_raft_messages_refused_total") > 0 && coverage.of("intruders") == 0) {
+            if (node.parts().raftFormats()
+                    && life.metrics().count("kvorum_raft_messages_refused_total") > 0
+                    && coverage.of("intruders") == 0) {
                 violations.add("member " + node.id() + " rejected a message from another member as invalid");
             }
         }
@@ -395,7 +396,7 @@ public final class ClusterRun {
     private final class Seams implements NodeWatch {
         @Override
         public WalOpener watch(MemberId member, WalOpener wal) {
-            return recorder.watch(member, wal);
+            return fleet.find(member).parts().raftFormats() ? recorder.watchRaft(member, wal) : wal;
         }
 
         @Override
@@ -405,7 +406,7 @@ public final class ClusterRun {
 
         @Override
         public PeerTransport watch(MemberId member, PeerTransport peers) {
-            return recorder.watch(member, peers);
+            return fleet.find(member).parts().raftFormats() ? recorder.watchRaft(member, peers) : peers;
         }
 
         @Override

@@ -2,8 +2,6 @@ package io.kvorum.simulation;
 
 import io.kvorum.raft.RaftPlugin;
 import io.kvorum.simulation.node.Parts;
-import io.kvorum.tck.sim.disk.SimulatedStorageFactory;
-import io.kvorum.tck.sim.disk.SimulatedWalFactory;
 import java.util.Map;
 
 /** The usual parts: our consensus on a simulated log and storage. */
@@ -12,11 +10,10 @@ public final class DefaultParts {
 
     /** All on a simulated disk, with settings that make much happen in a short run. */
     public static Parts raft() {
-        return new Parts(
-                disk -> new RaftPlugin().consensusFactories().get(0),
-                // So small that the log is released many times in every run.
-                Map.of("snapshot-count", "60", "snapshot-catchup-entries", "10"),
-                disk -> new SimulatedWalFactory(disk, 4 * 1024),
-                SimulatedStorageFactory::new);
+        return Parts.of(
+                        new RaftPlugin().consensusFactories().get(0),
+                        // So small that the log is released many times in every run.
+                        Map.of("snapshot-count", "60", "snapshot-catchup-entries", "10"))
+                .withRaftFormats();
     }
 }

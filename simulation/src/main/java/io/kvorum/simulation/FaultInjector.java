@@ -218,8 +218,7 @@ final class FaultInjector {
         } else if (fault instanceof Fault.SlowDisks slow) {
             return slowDownDisks(slow);
         } else if (fault instanceof Fault.Intruder intrusion) {
-            new SimulatedIntruder(simulation, network, fleet).talkFor(intrusion.duration());
-            return true;
+            return intrude(intrusion.duration());
         } else if (fault instanceof Fault.Transfer transfer) {
             return transfer(node(transfer.member()));
         } else if (fault instanceof Fault.DiskError error) {
@@ -241,6 +240,15 @@ final class FaultInjector {
             return true;
         }
         return changeClock(fault);
+    }
+
+    private boolean intrude(Duration duration) {
+        boolean understood =
+                fleet.nodes().stream().allMatch(node -> node.parts().raftFormats());
+        if (understood) {
+            new SimulatedIntruder(simulation, network, fleet).talkFor(duration);
+        }
+        return understood;
     }
 
     private boolean changeClock(Fault fault) {

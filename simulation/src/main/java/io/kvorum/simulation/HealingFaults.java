@@ -107,7 +107,8 @@ final class HealingFaults {
     }
 
     private boolean rollBackLater(SimulatedNode node, Duration age) {
-        if (!node.isBorn() || !node.keepsFilesOnSimulatedDisk()) {
+        // Judging a rollback needs the member's votes and log.
+        if (!node.parts().raftFormats() || !node.isBorn() || !node.keepsFilesOnSimulatedDisk()) {
             return false;
         }
         DiskImage image = node.image();

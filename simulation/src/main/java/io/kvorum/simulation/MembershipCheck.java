@@ -67,17 +67,12 @@ final class MembershipCheck {
         world.coverage().count(isReplacement(member) ? "members replaced" : "members that joined");
         SimulatedNode node = world.fleet().find(member);
         // The leader cannot know yet that a learner has lost its data since its last response.
-        if (!losses.isLost(member) && (node == null || !hasData(member))) {
+        if (!losses.isLost(member) && (node == null || !world.recorder().hasData(member))) {
             world.violations().add("promotion: member " + member + " was promoted before it had any data");
         } else if (!isAtLeastAsOld(member, promotionDelay)) {
             world.violations().add("promotion: member " + member + " was promoted before the promotion delay");
         }
         onStep.accept(JoinStep.PROMOTED);
-    }
-
-    /** Also checks the commit index, because the recorder has no log for a member that crashed during log replay. */
-    private boolean hasData(MemberId member) {
-        return world.recorder().lastLogIndex(member) > 0 || world.recorder().durableCommit(member) > 0;
     }
 
     private void removed(Member member) {

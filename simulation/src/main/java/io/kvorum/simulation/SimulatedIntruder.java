@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Somebody who calls himself a member and is in no membership: he campaigns, says that he leads, that terms are higher and that
- * more is committed than is. The messages are those of {@code consensus-raft}, in its format; another algorithm drops them.
+ * more is committed than is. The messages are those of {@code consensus-raft}, in its format.
  */
 final class SimulatedIntruder {
     private static final MemberId ID = new MemberId(0xbad);
@@ -44,7 +44,11 @@ final class SimulatedIntruder {
                 .create(
                         Config.defaults(List.of()),
                         new FixedPeerContext(
-                                runtime, ID, SimulatedNode.CLUSTER_ID, "raft", List.of("http://intruder:2380")));
+                                runtime,
+                                ID,
+                                SimulatedNode.CLUSTER_ID,
+                                fleet.nodes().get(0).consensusFactory().name(),
+                                List.of("http://intruder:2380")));
         transport.start();
     }
 

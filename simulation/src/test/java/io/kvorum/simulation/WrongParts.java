@@ -3,6 +3,7 @@ package io.kvorum.simulation;
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.simulation.part.ConsensusDecorator;
 import io.kvorum.simulation.part.MachineDecorator;
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -103,59 +104,66 @@ final class WrongParts {
             UnaryOperator<ConsensusContext> surroundings, BiFunction<Consensus, ConsensusContext, Consensus> wrong) {
         Parts parts = DefaultParts.raft();
         return parts.withConsensus(disk -> {
-            ConsensusFactory factory = parts.consensus().apply(disk);
-            return new ConsensusFactory() {
-                @Override
-                public Set<Part> uses() {
-                    return factory.uses();
-                }
+                    ConsensusFactory factory = parts.consensus().apply(disk);
+                    return new ConsensusFactory() {
+                        @Override
+                        public Set<Part> uses() {
+                            return factory.uses();
+                        }
 
-                @Override
-                public boolean allowsOtherMembers() {
-                    return factory.allowsOtherMembers();
-                }
+                        @Override
+                        public boolean allowsOtherMembers() {
+                            return factory.allowsOtherMembers();
+                        }
 
-                @Override
-                public boolean supportsMembershipChanges() {
-                    return factory.supportsMembershipChanges();
-                }
+                        @Override
+                        public boolean supportsMembershipChanges() {
+                            return factory.supportsMembershipChanges();
+                        }
 
-                @Override
-                public boolean supportsAutomaticJoin() {
-                    return factory.supportsAutomaticJoin();
-                }
+                        @Override
+                        public boolean supportsAutomaticJoin() {
+                            return factory.supportsAutomaticJoin();
+                        }
 
-                @Override
-                public boolean allowsSecondLife() {
-                    return factory.allowsSecondLife();
-                }
+                        @Override
+                        public boolean allowsSecondLife() {
+                            return factory.allowsSecondLife();
+                        }
 
-                @Override
-                public Optional<ExternalIdentity> identify(Config config, List<String> peerUrls, boolean mayFound) {
-                    return factory.identify(config, peerUrls, mayFound);
-                }
+                        @Override
+                        public Optional<ExternalIdentity> identify(
+                                Config config, List<String> peerUrls, boolean mayFound) {
+                            return factory.identify(config, peerUrls, mayFound);
+                        }
 
-                @Override
-                public Optional<EntryReader> entryReader(long after, Consumer<CommittedEntry> entries) {
-                    return factory.entryReader(after, entries);
-                }
+                        @Override
+                        public Optional<String> describeMessage(String channel, Bytes message) {
+                            return factory.describeMessage(channel, message);
+                        }
 
-                @Override
-                public String name() {
-                    return factory.name();
-                }
+                        @Override
+                        public Optional<EntryReader> entryReader(long after, Consumer<CommittedEntry> entries) {
+                            return factory.entryReader(after, entries);
+                        }
 
-                @Override
-                public List<ConfigKey<?>> configKeys() {
-                    return factory.configKeys();
-                }
+                        @Override
+                        public String name() {
+                            return factory.name();
+                        }
 
-                @Override
-                public Consensus create(Config config, ConsensusContext context) {
-                    return wrong.apply(factory.create(config, surroundings.apply(context)), context);
-                }
-            };
-        });
+                        @Override
+                        public List<ConfigKey<?>> configKeys() {
+                            return factory.configKeys();
+                        }
+
+                        @Override
+                        public Consensus create(Config config, ConsensusContext context) {
+                            return wrong.apply(factory.create(config, surroundings.apply(context)), context);
+                        }
+                    };
+                })
+                .withRaftFormats();
     }
 
     static Parts machine(UnaryOperator<ReplicatedStateMachine> wrong) {

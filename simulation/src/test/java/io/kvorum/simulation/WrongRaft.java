@@ -133,6 +133,11 @@ abstract class WrongRaft extends ClusterConsensusContract {
 
     private record WrongFactory(ConsensusFactory right, Supplier<Flaw> flaws) implements ConsensusFactory {
         @Override
+        public Optional<String> describeMessage(String channel, Bytes message) {
+            return right.describeMessage(channel, message);
+        }
+
+        @Override
         public Optional<EntryReader> entryReader(long after, Consumer<CommittedEntry> entries) {
             return right.entryReader(after, entries);
         }

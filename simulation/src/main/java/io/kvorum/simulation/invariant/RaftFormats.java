@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 
 /**
  * As much of the log's and the messages' format of {@code consensus-raft} as the invariants need: they look from outside,
- * so that they do not share a mistake. What has another format passes unseen.
+ * so that they do not share a mistake. Used only for members whose parts declare these formats.
  */
 final class RaftFormats {
     private static final byte HARD_STATE = 1;

@@ -22,6 +22,7 @@ import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.wal.WalDecorator;
 import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.spi.wal.WriteAheadLog;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public final class Recorder {
     private final Map<MemberId, Long> safeAtLoss = new TreeMap<>();
     private final Map<MemberId, Long> appliedAtStart = new TreeMap<>();
     private final Map<MemberId, Long> durableCommits = new TreeMap<>();
+    private final Set<MemberId> reportedEntries = new HashSet<>();
     private final Set<MemberId> known = new TreeSet<>();
 
     /** Hears of what is worth a line in a trace, or counting. */
@@ -104,8 +106,12 @@ public final class Recorder {
         return logs.safeUpTo(member);
     }
 
-    public long lastLogIndex(MemberId member) {
-        return logs.lastIndex(member);
+    /** Whether a member has received entries: according to its log if that is watched, and otherwise to its status. */
+    public boolean hasData(MemberId member) {
+        // A member that crashed during replay has no mirrored log, but its commit index is known.
+        return known.contains(member)
+                ? logs.lastIndex(member) > 0 || durableCommit(member) > 0
+                : reportedEntries.contains(member);
     }
 
     /** The commit index that a member last synced to its log. */
@@ -136,8 +142,9 @@ public final class Recorder {
      * @return a revision up to which the store's history must stay
      */
     public long goOnWith(MemberId survivor, boolean keptOutside) {
-        long index =
-                keptOutside ? committed.lastIndex() : Math.max(safeAtLoss.get(survivor), appliedAtStart.get(survivor));
+        long index = keptOutside
+                ? committed.lastIndex()
+                : Math.max(safeAtLoss.getOrDefault(survivor, 0L), appliedAtStart.get(survivor));
         long revision = states.revisionAt(index);
         committed.forgetAfter(index);
         elections.goOnWith(survivor);
@@ -150,6 +157,9 @@ public final class Recorder {
     /** Looks whether the member leads. After each task of the member that may have changed it. */
     public void look(MemberId member, Consensus consensus) {
         ConsensusStatus status = consensus.status();
+        if (status.lastIndex() > 0) {
+            reportedEntries.add(member);
+        }
         if (status.role() == ConsensusStatus.Role.LEADER) {
             leads(member, status.term());
         }
@@ -164,7 +174,7 @@ public final class Recorder {
     }
 
     /** Watches what a member writes into its log, and what it reads back. */
-    public WalOpener watch(MemberId member, WalOpener opener) {
+    public WalOpener watchRaft(MemberId member, WalOpener opener) {
         return replay -> {
             known.add(member);
             logs.opened(member);
@@ -200,7 +210,7 @@ public final class Recorder {
     }
 
     /** Watches the votes that leave a member. */
-    public PeerTransport watch(MemberId member, PeerTransport transport) {
+    public PeerTransport watchRaft(MemberId member, PeerTransport transport) {
         return new PeerDecorator(transport) {
             @Override
             protected Bytes outgoing(String channel, MemberId to, Bytes message) {

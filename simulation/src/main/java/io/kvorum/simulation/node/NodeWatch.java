@@ -22,6 +22,7 @@ public interface NodeWatch {
         return storage;
     }
 
+    /** The transport as the consensus uses it; the engine's own channels bypass the result. */
     default PeerTransport watch(MemberId member, PeerTransport peers) {
         return peers;
     }

@@ -8,6 +8,8 @@ import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.tck.sim.Simulation;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
+import io.kvorum.tck.sim.disk.SimulatedStorageFactory;
+import io.kvorum.tck.sim.disk.SimulatedWalFactory;
 import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -27,6 +29,7 @@ import java.util.function.UnaryOperator;
  * @param services what stands between clients and the node; made anew in each life
  * @param clockRate speed of the node's clock; 1 is exact
  * @param shared makes what all members of a run share, whose consensus takes the place of {@code consensus}; mostly there is nothing
+ * @param raftFormats see {@link #withRaftFormats}
  */
 public record Parts(
         Function<SimulatedDisk, ConsensusFactory> consensus,
@@ -36,7 +39,21 @@ public record Parts(
         UnaryOperator<PeerTransport> peers,
         UnaryOperator<Services> services,
         double clockRate,
-        Optional<BiFunction<Simulation, SimulatedNetwork, SharedSystem>> shared) {
+        Optional<BiFunction<Simulation, SimulatedNetwork, SharedSystem>> shared,
+        boolean raftFormats) {
+    /** Parts whose log records and messages are opaque to the simulation. */
+    public Parts(
+            Function<SimulatedDisk, ConsensusFactory> consensus,
+            Map<String, String> consensusSettings,
+            Function<SimulatedDisk, WalFactory> wal,
+            Function<SimulatedDisk, StorageFactory> storage,
+            UnaryOperator<PeerTransport> peers,
+            UnaryOperator<Services> services,
+            double clockRate,
+            Optional<BiFunction<Simulation, SimulatedNetwork, SharedSystem>> shared) {
+        this(consensus, consensusSettings, wal, storage, peers, services, clockRate, shared, false);
+    }
+
     /** Parts of members that share nothing. */
     public Parts(
             Function<SimulatedDisk, ConsensusFactory> consensus,
@@ -58,6 +75,29 @@ public record Parts(
         this(consensus, consensusSettings, wal, storage, UnaryOperator.identity(), UnaryOperator.identity(), 1);
     }
 
+    /**
+     * A consensus plug-in on the simulated log and storage.
+     *
+     * @param settings values by the name of their {@code ConfigKey}
+     * @throws IllegalArgumentException if a setting is unknown or invalid
+     */
+    public static Parts of(ConsensusFactory consensus, Map<String, String> settings) {
+        RealStorage.config("consensus " + consensus.name(), consensus.configKeys(), settings);
+        return new Parts(
+                disk -> consensus,
+                settings,
+                disk -> new SimulatedWalFactory(disk, 4 * 1024),
+                SimulatedStorageFactory::new);
+    }
+
+    /**
+     * Declares that the consensus uses the log and message formats of Kvorum's Raft. The simulation then also checks votes, log matching
+     * and leader completeness, forges messages, and rolls disks back. Replacing the consensus withdraws the declaration.
+     */
+    public Parts withRaftFormats() {
+        return new Parts(consensus, consensusSettings, wal, storage, peers, services, clockRate, shared, true);
+    }
+
     /** The same with another consensus. */
     public Parts withConsensus(Function<SimulatedDisk, ConsensusFactory> other) {
         return new Parts(other, consensusSettings, wal, storage, peers, services, clockRate, shared);
@@ -65,17 +105,17 @@ public record Parts(
 
     /** The same with other settings of the consensus. */
     public Parts withConsensusSettings(Map<String, String> other) {
-        return new Parts(consensus, other, wal, storage, peers, services, clockRate, shared);
+        return new Parts(consensus, other, wal, storage, peers, services, clockRate, shared, raftFormats);
     }
 
     /** The same with another log. */
     public Parts withWal(Function<SimulatedDisk, WalFactory> other) {
-        return new Parts(consensus, consensusSettings, other, storage, peers, services, clockRate, shared);
+        return new Parts(consensus, consensusSettings, other, storage, peers, services, clockRate, shared, raftFormats);
     }
 
     /** The same with another storage. */
     public Parts withStorage(Function<SimulatedDisk, StorageFactory> other) {
-        return new Parts(consensus, consensusSettings, wal, other, peers, services, clockRate, shared);
+        return new Parts(consensus, consensusSettings, wal, other, peers, services, clockRate, shared, raftFormats);
     }
 
     /**
@@ -107,17 +147,17 @@ public record Parts(
 
     /** The same with something else between the node and the network. */
     public Parts withPeers(UnaryOperator<PeerTransport> other) {
-        return new Parts(consensus, consensusSettings, wal, storage, other, services, clockRate, shared);
+        return new Parts(consensus, consensusSettings, wal, storage, other, services, clockRate, shared, raftFormats);
     }
 
     /** The same with something else between clients and the node. */
     public Parts withServices(UnaryOperator<Services> other) {
-        return new Parts(consensus, consensusSettings, wal, storage, peers, other, clockRate, shared);
+        return new Parts(consensus, consensusSettings, wal, storage, peers, other, clockRate, shared, raftFormats);
     }
 
     /** The same with a clock of another speed. */
     public Parts withClockRate(double other) {
-        return new Parts(consensus, consensusSettings, wal, storage, peers, services, other, shared);
+        return new Parts(consensus, consensusSettings, wal, storage, peers, services, other, shared, raftFormats);
     }
 
     /** The same with the consensus of a system outside of all members, such as a database, which is made anew for each run. */

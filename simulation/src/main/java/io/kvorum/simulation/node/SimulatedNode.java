@@ -28,6 +28,7 @@ import io.kvorum.spi.export.Exporter;
 import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.peer.PeerContext;
 import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageBackend;
@@ -58,7 +59,7 @@ import java.util.stream.Stream;
 /** One member over all its lives: its disk stays, everything else is new after each start. */
 public final class SimulatedNode {
     public static final long CLUSTER_ID = 0xc1;
-    private static final String LOG_LANE = "wal";
+
     private static final int REQUEST_BYTES_MAX = 64 * 1024;
 
     /** Some dozen writes, so that most restarts read a checkpoint. */
@@ -209,6 +210,14 @@ public final class SimulatedNode {
         return id;
     }
 
+    public Parts parts() {
+        return parts;
+    }
+
+    public ConsensusFactory consensusFactory() {
+        return parts.consensus().apply(disk);
+    }
+
     public SimulatedDisk disk() {
         return disk;
     }
@@ -304,7 +313,7 @@ public final class SimulatedNode {
     public void setSyncTime(Duration time) {
         syncTime = time;
         if (isAlive()) {
-            runtime.setLaneDelay(LOG_LANE, time);
+            runtime.setLaneDelay(LaneKind.LOG, time);
         }
     }
 
@@ -347,7 +356,7 @@ public final class SimulatedNode {
         runtime = new SimulatedRuntime(simulation, id + "." + lives, directory);
         runtime.setClockRate(clockRate);
         runtime.setWallSkew(wallSkew);
-        runtime.setLaneDelay(LOG_LANE, syncTime);
+        runtime.setLaneDelay(LaneKind.LOG, syncTime);
         runtime.onHalt(halt -> {
             watch.halted(id, halt.reason(), halt.cause());
             end();
@@ -375,12 +384,10 @@ public final class SimulatedNode {
         WalFactory walFactory = parts.wal().apply(disk);
         WalOpener wal =
                 watch.watch(id, walFactory.create(Config.defaults(walFactory.configKeys()), new NodeWalContext()));
-        ConsensusFactory consensusFactory = parts.consensus().apply(disk);
-        PeerTransport peers = watch.watch(
-                id,
-                parts.peers()
-                        .apply(new SimulatedPeerTransportFactory(network)
-                                .create(Config.defaults(List.of()), new NodePeerContext(consensusFactory.name()))));
+        ConsensusFactory consensusFactory = consensusFactory();
+        PeerTransport peers = parts.peers()
+                .apply(new SimulatedPeerTransportFactory(network)
+                        .create(Config.defaults(List.of()), new NodePeerContext(consensusFactory.name())));
         engine = new Engine(
                 engineConfig(),
                 runtime,
@@ -394,7 +401,8 @@ public final class SimulatedNode {
                 id,
                 consensusFactory.create(
                         consensusConfig(consensusFactory),
-                        new NodeConsensusContext(bootstrap, replay -> log = new LimitedLog(wal.open(replay)), peers)));
+                        new NodeConsensusContext(
+                                bootstrap, replay -> log = new LimitedLog(wal.open(replay)), watch.watch(id, peers))));
         Map<String, Exporter> exporters = watch.exporters(new NodeExporterContext(runtime, CLUSTER_ID, id));
         if (!exporters.isEmpty()) {
             engine.export(new ExportSettings(exporters, EXPORT_HISTORY_BYTES, exportPositions), peers);

@@ -1,5 +1,6 @@
 package io.kvorum.spi.consensus;
 
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentFactory;
 import io.kvorum.spi.Experimental;
 import io.kvorum.spi.config.Config;
@@ -72,6 +73,15 @@ public interface ConsensusFactory extends ComponentFactory<Consensus, ConsensusC
      */
     @Experimental
     default Optional<EntryReader> entryReader(long after, Consumer<CommittedEntry> entries) {
+        return Optional.empty();
+    }
+
+    /**
+     * Describes one of the algorithm's peer messages in a line, for the traces and diagrams of the simulation. If the result is empty, they
+     * show the message's first bytes.
+     */
+    @Experimental
+    default Optional<String> describeMessage(String channel, Bytes message) {
         return Optional.empty();
     }
 

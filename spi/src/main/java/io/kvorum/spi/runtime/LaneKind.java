@@ -1,6 +1,6 @@
 package io.kvorum.spi.runtime;
 
-/** The kind of work on a lane. It determines the lane's thread and priority, and is ignored in simulation. */
+/** The kind of work on a lane. It determines the lane's thread and priority. The simulation delays {@link #LOG} lanes by the time of a sync. */
 public enum LaneKind {
     /** On the path of client calls. Tasks never block; on small machines, such lanes share a thread. */
     CALLS,

@@ -1,6 +1,7 @@
 package io.kvorum.tck.sim;
 
 import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.Signal;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -12,6 +13,7 @@ final class SimulatedLane implements Lane {
     private final SimulatedRuntime runtime;
     private final String name;
     private final int capacity;
+    private final LaneKind kind;
     private final String traceName;
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     // Raised signals stand in the queue too, but take no room from offered tasks
@@ -22,11 +24,12 @@ final class SimulatedLane implements Lane {
     /** Tasks that have waited out the lane's delay. */
     private int due;
 
-    SimulatedLane(Simulation simulation, SimulatedRuntime runtime, String name, int capacity) {
+    SimulatedLane(Simulation simulation, SimulatedRuntime runtime, String name, int capacity, LaneKind kind) {
         this.simulation = simulation;
         this.runtime = runtime;
         this.name = name;
         this.capacity = capacity;
+        this.kind = kind;
         this.traceName = runtime.name() + "/" + name;
     }
 
@@ -63,6 +66,10 @@ final class SimulatedLane implements Lane {
         return runtime;
     }
 
+    LaneKind kind() {
+        return kind;
+    }
+
     String traceName() {
         return traceName;
     }
@@ -91,7 +98,7 @@ final class SimulatedLane implements Lane {
         if (ready || delayed || tasks.isEmpty() || !runtime.running()) {
             return;
         }
-        Duration delay = due == 0 ? runtime.delayOf(name) : Duration.ZERO;
+        Duration delay = due == 0 ? runtime.delayOf(name, kind) : Duration.ZERO;
         if (delay.isZero()) {
             ready = true;
             simulation.addReady(this);

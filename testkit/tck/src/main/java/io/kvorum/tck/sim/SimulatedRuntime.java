@@ -3,10 +3,12 @@ package io.kvorum.tck.sim;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -29,6 +31,7 @@ public final class SimulatedRuntime implements NodeRuntime {
     private final Map<String, SimulatedLane> lanes = new TreeMap<>();
     private final Map<String, RandomGenerator> generators = new TreeMap<>();
     private final Map<String, Duration> laneDelays = new TreeMap<>();
+    private final Map<LaneKind, Duration> kindDelays = new EnumMap<>(LaneKind.class);
     private Consumer<Halt> onHalt;
     private Halt halt;
     private boolean alive = true;
@@ -94,7 +97,18 @@ public final class SimulatedRuntime implements NodeRuntime {
 
     @Override
     public Lane lane(String laneName, int capacity) {
-        return lanes.computeIfAbsent(laneName, absent -> new SimulatedLane(simulation, this, laneName, capacity));
+        return lane(laneName, capacity, LaneKind.WAITING);
+    }
+
+    @Override
+    public Lane lane(String laneName, int capacity, LaneKind kind) {
+        return lanes.computeIfAbsent(laneName, absent -> new SimulatedLane(simulation, this, laneName, capacity, kind));
+    }
+
+    /** Whether the caller runs on one of this node's lanes of the given kind. */
+    public boolean isOnLane(LaneKind kind) {
+        SimulatedLane current = simulation.current();
+        return current != null && current.runtime() == this && current.kind() == kind;
     }
 
     @Override
@@ -180,8 +194,13 @@ public final class SimulatedRuntime implements NodeRuntime {
         laneDelays.put(laneName, delay);
     }
 
-    Duration delayOf(String laneName) {
-        return laneDelays.getOrDefault(laneName, Duration.ZERO);
+    /** Delays all lanes of a kind, except those that have a delay under their name. */
+    public void setLaneDelay(LaneKind kind, Duration delay) {
+        kindDelays.put(kind, delay);
+    }
+
+    Duration delayOf(String laneName, LaneKind kind) {
+        return laneDelays.getOrDefault(laneName, kindDelays.getOrDefault(kind, Duration.ZERO));
     }
 
     /** Whether this life goes on: neither crashed nor halted. */

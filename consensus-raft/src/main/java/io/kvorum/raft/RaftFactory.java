@@ -2,7 +2,9 @@ package io.kvorum.raft;
 
 import io.kvorum.raft.driver.RaftConsensus;
 import io.kvorum.raft.driver.RaftSettings;
+import io.kvorum.raft.driver.codec.MessageCodec;
 import io.kvorum.raft.driver.log.RecordedEntries;
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -41,6 +43,11 @@ public final class RaftFactory implements ConsensusFactory {
     @Override
     public Consensus create(Config config, ConsensusContext context) {
         return new RaftConsensus(RaftSettings.of(config), context);
+    }
+
+    @Override
+    public Optional<String> describeMessage(String channel, Bytes message) {
+        return Optional.of(MessageCodec.decode(message).toString());
     }
 
     @Override

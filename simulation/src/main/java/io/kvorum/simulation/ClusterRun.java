@@ -2,6 +2,7 @@ package io.kvorum.simulation;
 
 import io.kvorum.engine.config.JoinPolicy;
 import io.kvorum.engine.lifecycle.MemberDirectory;
+import io.kvorum.simulation.diagram.TraceEvent;
 import io.kvorum.simulation.history.TrueChange;
 import io.kvorum.simulation.invariant.Limit;
 import io.kvorum.simulation.invariant.Recorder;
@@ -11,9 +12,12 @@ import io.kvorum.simulation.node.NodeWatch;
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.simulation.node.SharedSystems;
 import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.simulation.part.ConsensusChannels;
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Consensus;
+import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.export.Exporter;
@@ -23,11 +27,14 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
+import io.kvorum.tck.sim.network.MessageObserver;
 import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -46,6 +53,7 @@ public final class ClusterRun {
     /** Time for events that must not come, such as repeated ones. */
     private static final Duration LAST_EVENTS = Duration.ofSeconds(3);
 
+    private final long seed;
     private final SimulationSettings settings;
     private final Simulation simulation;
     private final SimulatedNetwork network;
@@ -55,6 +63,7 @@ public final class ClusterRun {
     private final Recorder recorder;
     private final Fleet fleet = new Fleet();
     private final Map<String, Function<ExporterContext, Exporter>> exporters = new TreeMap<>();
+    private final ConsensusChannels channels = new ConsensusChannels();
     private final SharedSystems shared;
     private final FaultInjector faults;
     private final FaultPlan plan;
@@ -71,12 +80,13 @@ public final class ClusterRun {
 
     /** @param given faults in place of those that the seed draws; null for those */
     ClusterRun(long seed, SimulationSettings settings, FaultPlan given) {
+        this.seed = seed;
         this.settings = settings;
         simulation = new Simulation(spread(seed));
         network = new SimulatedNetwork(simulation);
         shared = new SharedSystems(simulation, network);
         trace = new Trace(simulation);
-        violations = new Violations(trace::say);
+        violations = new Violations(trace::violation);
         recorder = new Recorder(simulation::nanoseconds, violations, new CountedEvents());
         joinPolicy = SelfHealing.drawPolicy(simulation.random("join policy"));
         // The plan of a healing run decides on the founders; any other plan depends on the members' parts.
@@ -109,6 +119,23 @@ public final class ClusterRun {
                 trace);
         healing = settings.selfHealing() ? enableHealing(new Membership(founders, List.of())) : null;
         simulation.observeTasks((life, lane) -> look(life));
+        fleet.onEnd(node -> trace.setState(node.id(), TraceEvent.State.DOWN));
+        network.observe(channels.filter((from, to, channel, kind, payload) ->
+                trace.message(from, to, () -> describe(fleet.find(from), channel, kind, payload))));
+    }
+
+    private static String describe(SimulatedNode sender, String channel, MessageObserver.Kind kind, Bytes payload) {
+        String raw = channel + " " + kind.name().toLowerCase(Locale.ROOT) + " " + payload;
+        try {
+            return sender == null
+                    ? raw
+                    : sender.consensusFactory()
+                            .describeMessage(channel, payload)
+                            .orElse(raw);
+        } catch (RuntimeException undecodable) {
+            // A malformed message may be the very bug, and must not hide the trace.
+            return raw + " (" + undecodable + ")";
+        }
     }
 
     private SelfHealing enableHealing(Membership founders) {
@@ -137,8 +164,20 @@ public final class ClusterRun {
      * @param trace the last readable events
      * @param virtualTime that passed
      * @param digest the same for two runs that went the same way
+     * @param diagram if there are violations, a space-time diagram of the events before the first, as self-contained SVG
      */
-    public record Result(List<String> violations, Coverage coverage, String trace, Duration virtualTime, long digest) {}
+    public record Result(
+            List<String> violations,
+            Coverage coverage,
+            String trace,
+            Duration virtualTime,
+            long digest,
+            Optional<String> diagram) {
+        /** A result without a diagram. */
+        public Result(List<String> violations, Coverage coverage, String trace, Duration virtualTime, long digest) {
+            this(violations, coverage, trace, virtualTime, digest, Optional.empty());
+        }
+    }
 
     /**
      * Adds an exporter to every member. Call it before {@link #run}, and check the destination afterwards.
@@ -158,6 +197,10 @@ public final class ClusterRun {
 
     Recorder recorder() {
         return recorder;
+    }
+
+    String injectedFaults() {
+        return trace.faultsToText();
     }
 
     FaultPlan plan() {
@@ -245,7 +288,8 @@ public final class ClusterRun {
                 coverage,
                 trace.toText(),
                 Duration.ofNanos(simulation.nanoseconds()),
-                simulation.digest());
+                simulation.digest(),
+                violations.isEmpty() ? Optional.empty() : Optional.of(trace.toDiagram(seed)));
     }
 
     private void excuseExplainedViolations() {
@@ -342,7 +386,11 @@ public final class ClusterRun {
     private void look(SimulatedRuntime life) {
         SimulatedNode node = fleet.ofLife(life);
         if (node != null) {
-            recorder.look(node.id(), node.consensus());
+            ConsensusStatus status = node.consensus().status();
+            trace.setState(
+                    node.id(),
+                    status.role() == ConsensusStatus.Role.LEADER ? TraceEvent.State.LEADING : TraceEvent.State.RUNNING);
+            recorder.look(node.id(), status);
             if (node.parts().raftFormats()
                     && life.metrics().count("kvorum_raft_messages_refused_total") > 0
                     && coverage.of("intruders") == 0) {
@@ -365,7 +413,7 @@ public final class ClusterRun {
         @Override
         public void elected(MemberId leader, long term) {
             coverage.count("elections");
-            trace.say(leader + " leads term " + term);
+            trace.elected(leader, term);
         }
 
         @Override
@@ -406,7 +454,7 @@ public final class ClusterRun {
 
         @Override
         public PeerTransport watch(MemberId member, PeerTransport peers) {
-            return fleet.find(member).parts().raftFormats() ? recorder.watchRaft(member, peers) : peers;
+            return channels.watch(fleet.find(member).parts().raftFormats() ? recorder.watchRaft(member, peers) : peers);
         }
 
         @Override

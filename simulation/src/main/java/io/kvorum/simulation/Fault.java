@@ -14,8 +14,20 @@ sealed interface Fault {
     /** What coverage counts it as. */
     String name();
 
+    /** The text for a trace, in which the given target, such as {@code member=3}, replaces the place that the plan names. */
+    default String describe(String target) {
+        return toString()
+                .replaceFirst("(member|groups|survivor|host)=-?\\d+", target)
+                .replaceAll("PT([-\\d.]+)S", "$1 s");
+    }
+
+    /** A fault that is aimed at one place. */
+    sealed interface OfMember extends Fault {
+        int member();
+    }
+
     /** A member loses its process, or its power, and starts again after a while. */
-    record Crash(int member, CrashLoss loss, Duration down) implements Fault {
+    record Crash(int member, CrashLoss loss, Duration down) implements OfMember {
         @Override
         public String name() {
             return "crashes";
@@ -23,7 +35,7 @@ sealed interface Fault {
     }
 
     /** A member crashes right before or right after a durable step of its disk that is yet to come. */
-    record CrashAtStep(int member, int stepsAhead, boolean after, CrashLoss loss, Duration down) implements Fault {
+    record CrashAtStep(int member, int stepsAhead, boolean after, CrashLoss loss, Duration down) implements OfMember {
         @Override
         public String name() {
             return "crashes at a durable step";
@@ -39,7 +51,7 @@ sealed interface Fault {
     }
 
     /** A member is cut off from all others. */
-    record Isolate(int member, Duration duration) implements Fault {
+    record Isolate(int member, Duration duration) implements OfMember {
         @Override
         public String name() {
             return "isolated members";
@@ -55,7 +67,7 @@ sealed interface Fault {
     }
 
     /** A member hears the others, but they do not hear it; or the other way round. */
-    record OneWay(int member, boolean mute, Duration duration) implements Fault {
+    record OneWay(int member, boolean mute, Duration duration) implements OfMember {
         @Override
         public String name() {
             return "one-way partitions";
@@ -71,7 +83,7 @@ sealed interface Fault {
     }
 
     /** A member's process stands still while time goes on. */
-    record Pause(int member, Duration duration) implements Fault {
+    record Pause(int member, Duration duration) implements OfMember {
         @Override
         public String name() {
             return "pauses";
@@ -79,7 +91,7 @@ sealed interface Fault {
     }
 
     /** A member runs in short bursts only. */
-    record Slow(int member, Duration duration) implements Fault {
+    record Slow(int member, Duration duration) implements OfMember {
         @Override
         public String name() {
             return "slow members";
@@ -87,7 +99,7 @@ sealed interface Fault {
     }
 
     /** Every sync of the log takes long, on a member and those that follow it, {@code count} in all. */
-    record SlowDisks(int member, int count, Duration syncTime, Duration duration) implements Fault {
+    record SlowDisks(int member, int count, Duration syncTime, Duration duration) implements OfMember {
         @Override
         public String name() {
             return "slow disks";
@@ -95,7 +107,7 @@ sealed interface Fault {
     }
 
     /** A member's wall clock jumps. */
-    record WallJump(int member, Duration skew) implements Fault {
+    record WallJump(int member, Duration skew) implements OfMember {
         @Override
         public String name() {
             return "jumps of the wall clock";
@@ -103,7 +115,7 @@ sealed interface Fault {
     }
 
     /** A member's clock runs a little fast or slow from now on. */
-    record Drift(int member, double rate) implements Fault {
+    record Drift(int member, double rate) implements OfMember {
         @Override
         public String name() {
             return "drifting clocks";
@@ -111,7 +123,7 @@ sealed interface Fault {
     }
 
     /** The next sync, or the next write, of a member's disk fails. */
-    record DiskError(int member, boolean sync) implements Fault {
+    record DiskError(int member, boolean sync) implements OfMember {
         @Override
         public String name() {
             return sync ? "failed syncs" : "failed writes";
@@ -119,7 +131,7 @@ sealed interface Fault {
     }
 
     /** A member's disk is full for a while. */
-    record FullDisk(int member, Duration duration) implements Fault {
+    record FullDisk(int member, Duration duration) implements OfMember {
         @Override
         public String name() {
             return "full disks";
@@ -146,7 +158,7 @@ sealed interface Fault {
     }
 
     /** A member goes down and loses its disk, which it may if entries are kept outside of the members. */
-    record Emptied(int member, Duration down) implements Fault {
+    record Emptied(int member, Duration down) implements OfMember {
         @Override
         public String name() {
             return "emptied members";
@@ -212,7 +224,7 @@ sealed interface Fault {
     record Shared(String name, Duration duration) implements Fault {}
 
     /** Leadership is handed over to a member. */
-    record Transfer(int member) implements Fault {
+    record Transfer(int member) implements OfMember {
         @Override
         public String name() {
             return "wishes for transfer of leadership";

@@ -1,9 +1,11 @@
 package io.kvorum.simulation;
 
+import io.kvorum.simulation.diagram.TraceEvent;
 import io.kvorum.simulation.node.Fleet;
 import io.kvorum.simulation.node.SharedSystemFailure;
 import io.kvorum.simulation.node.SharedSystems;
 import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.SimulatedRuntime;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Does to the members and their network what a plan says, and undoes it in the end. */
 final class FaultInjector {
@@ -139,6 +142,7 @@ final class FaultInjector {
             started = false;
         }
         if (started) {
+            trace.setState(node.id(), TraceEvent.State.RUNNING);
             trace.say(node.id() + " starts");
             if (majority.awaits(node)) {
                 majority.survived(node);
@@ -181,12 +185,35 @@ final class FaultInjector {
     }
 
     void inject(Fault fault) {
+        // Resolved first, because the fault may change the leader or the places.
+        List<MemberId> targets = targets(fault);
+        String target = fault instanceof Fault.Healing loss
+                ? healing.faults().hostOf(loss).name()
+                : targets.size() == 1 ? "member=" + targets.get(0) : "members=" + targets;
         if (apply(fault)) {
             coverage.count(fault.name());
             // A burst is load, and a planned crash counts among the crashes if it happens.
             coverage.add("faults", fault instanceof Fault.Burst || fault instanceof Fault.CrashAtJoinStep ? 0 : 1);
-            trace.say("fault: " + fault);
+            trace.fault(targets, "fault: " + fault.describe(target));
         }
+    }
+
+    private List<MemberId> targets(Fault fault) {
+        Stream<SimulatedNode> nodes = Stream.empty();
+        if (fault instanceof Fault.Split split) {
+            nodes = group(split.groups());
+        } else if (fault instanceof Fault.Isolate isolation) {
+            nodes = group(place(isolation.member()));
+        } else if (fault instanceof Fault.OfMember single) {
+            nodes = Stream.ofNullable(node(single.member()));
+        } else if (fault instanceof Fault.LostMajority || fault instanceof Fault.CrashAll) {
+            nodes = fleet.nodes().stream();
+        }
+        return nodes.map(SimulatedNode::id).toList();
+    }
+
+    private Stream<SimulatedNode> group(int places) {
+        return fleet.nodes().stream().filter(node -> (places >> fleet.nodes().indexOf(node) & 1) == 1);
     }
 
     /** Returns whether there was anything to do it to. */
@@ -252,8 +279,7 @@ final class FaultInjector {
     }
 
     private boolean changeClock(Fault fault) {
-        SimulatedNode node =
-                node(fault instanceof Fault.WallJump jump ? jump.member() : ((Fault.Drift) fault).member());
+        SimulatedNode node = node(((Fault.OfMember) fault).member());
         if (node == null) {
             return false;
         }
@@ -324,9 +350,11 @@ final class FaultInjector {
                 if (taken.number() == step) {
                     coverage.count("crashed processes");
                     coverage.count("crashes in the middle of writing");
-                    trace.say(node.id() + " crashes " + (fault.after() ? "after " : "before ") + taken.kind() + " of "
-                            + taken.path());
                     node.crash(fault.loss());
+                    trace.fault(
+                            List.of(node.id()),
+                            node.id() + " crashes " + (fault.after() ? "after " : "before ") + taken.kind() + " of "
+                                    + taken.path());
                     simulation.after(fault.down(), () -> startIfDown(node));
                     throw new SimulatedCrash("planned");
                 }

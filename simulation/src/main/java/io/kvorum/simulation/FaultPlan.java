@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /** Which faults happen when; can be made smaller event by event. */
 record FaultPlan(List<Event> events) {
@@ -20,12 +19,7 @@ record FaultPlan(List<Event> events) {
     }
 
     /** @param at virtual time after the begin of the run */
-    record Event(Duration at, Fault fault) {
-        @Override
-        public String toString() {
-            return at.toMillis() + " ms: " + fault;
-        }
-    }
+    record Event(Duration at, Fault fault) {}
 
     /**
      * Draws a plan.
@@ -141,10 +135,5 @@ record FaultPlan(List<Event> events) {
         List<Event> rest = new ArrayList<>(events.subList(0, from));
         rest.addAll(events.subList(to, events.size()));
         return new FaultPlan(rest);
-    }
-
-    /** One event per line. */
-    String toText() {
-        return events.stream().map(event -> "  " + event + "\n").collect(Collectors.joining());
     }
 }

@@ -47,9 +47,7 @@ final class HealingFaults {
     /** Returns whether the fault was injected or scheduled; false if it was skipped. */
     boolean inject(Fault.Healing fault) {
         List<Host> inService = hosts.inService();
-        Host host = fault.host() == Fault.LEADER
-                ? world.faults().leader().flatMap(hosts::of).orElse(inService.get(0))
-                : inService.get(fault.host() % inService.size());
+        Host host = hostOf(fault);
         Optional<SimulatedNode> running = host.node().filter(SimulatedNode::isAlive);
         Optional<SimulatedNode> victim = running.filter(this::isAffordableVictim);
         Duration duration = fault.duration();
@@ -69,6 +67,13 @@ final class HealingFaults {
             case WIPED_FIRST -> isWhole() && restartWipedFirst(founderOr(host), duration);
             case REJECTED_CERTIFICATE -> wipeWithRejectedCertificate(founderOr(host), duration);
         };
+    }
+
+    Host hostOf(Fault.Healing fault) {
+        List<Host> inService = hosts.inService();
+        return fault.host() == Fault.LEADER
+                ? world.faults().leader().flatMap(hosts::of).orElse(inService.get(0))
+                : inService.get(fault.host() % inService.size());
     }
 
     private boolean isAffordableVictim(SimulatedNode node) {

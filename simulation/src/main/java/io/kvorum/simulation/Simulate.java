@@ -1,5 +1,8 @@
 package io.kvorum.simulation;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -124,20 +127,32 @@ public final class Simulate implements Callable<Integer> {
                 failures == 0 ? "no violation" : failures + " seeds failed");
     }
 
-    private static String explain(long seed, SimulationSettings settings, FaultPlan plan, ClusterRun.Result result) {
+    private String explain(long seed, SimulationSettings settings, FaultPlan plan, ClusterRun.Result result) {
         FaultPlan smallest = new Minimiser(seed, settings, MINIMISING_RUNS_MAX)
                 .minimise(plan, result.violations().get(0));
-        ClusterRun.Result again = new ClusterRun(seed, settings, smallest).run();
+        ClusterRun minimal = new ClusterRun(seed, settings, smallest);
+        ClusterRun.Result again = minimal.run();
         return String.format(
                 Locale.ROOT,
-                "seed %d with %d members failed:%n%s%n%d of its %d faults reproduce the failure:%n%s%s%n%s%n",
+                "seed %d with %d members failed:%n%s%n%d of its %d faults reproduce the failure:%n%s%n%s%n%s%n%s%n",
                 seed,
                 settings.members(),
                 String.join("\n", result.violations()),
                 smallest.events().size(),
                 plan.events().size(),
-                smallest.toText(),
+                minimal.injectedFaults(),
                 String.join("\n", again.violations()),
-                again.trace());
+                again.trace(),
+                save(seed, again.diagram().or(result::diagram).orElseThrow()));
+    }
+
+    private String save(long seed, String diagram) {
+        Path file = options.diagrams().resolve("seed-" + seed + ".svg").toAbsolutePath();
+        try {
+            Files.createDirectories(file.getParent());
+            return "diagram: " + Files.writeString(file, diagram);
+        } catch (IOException failure) {
+            return "cannot write " + file + "; choose another folder with --diagrams: " + failure;
+        }
     }
 }

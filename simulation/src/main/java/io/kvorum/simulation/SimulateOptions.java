@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.kvorum.simulation.node.Parts;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
 import picocli.CommandLine.ITypeConverter;
@@ -112,6 +113,16 @@ final class SimulateOptions {
             converter = PartsOfClass.class,
             description = "A class with a public constructor that supplies io.kvorum.simulation.node.Parts.")
     private Parts parts = DefaultParts.raft();
+
+    @Option(
+            names = "--diagrams",
+            paramLabel = "FOLDER",
+            description = "Folder for the diagrams of failing seeds (default: ${DEFAULT-VALUE}).")
+    private Path diagrams = Path.of("target");
+
+    Path diagrams() {
+        return diagrams;
+    }
 
     /** At most so many runs. */
     long seeds() {

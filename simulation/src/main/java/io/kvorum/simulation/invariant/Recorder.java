@@ -154,9 +154,8 @@ public final class Recorder {
         return revision;
     }
 
-    /** Looks whether the member leads. After each task of the member that may have changed it. */
-    public void look(MemberId member, Consensus consensus) {
-        ConsensusStatus status = consensus.status();
+    /** Looks whether the member leads. After each task of the member. */
+    public void look(MemberId member, ConsensusStatus status) {
         if (status.lastIndex() > 0) {
             reportedEntries.add(member);
         }

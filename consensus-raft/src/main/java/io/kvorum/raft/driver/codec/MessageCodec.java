@@ -117,7 +117,7 @@ public final class MessageCodec {
      * The reverse of {@link #encode} of head and shared parts in one piece; payloads share its array. Fails with a
      * {@link RuntimeException} if it is no message.
      */
-    static Message decode(Bytes encoded) {
+    public static Message decode(Bytes encoded) {
         ByteBuffer source = encoded.toByteBuffer();
         byte format = source.get();
         if (format != FORMAT) {

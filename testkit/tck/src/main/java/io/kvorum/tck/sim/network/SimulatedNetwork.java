@@ -1,5 +1,6 @@
 package io.kvorum.tck.sim.network;
 
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.tck.sim.Simulation;
 import java.time.Duration;
@@ -22,6 +23,7 @@ public final class SimulatedNetwork {
     private final Map<MemberId, Map<MemberId, Way>> ways = new HashMap<>();
     private long delayMinimum = Duration.ofNanos(100_000).toNanos();
     private long delayMaximum = Duration.ofNanos(500_000).toNanos();
+    private MessageObserver observer = (from, to, channel, kind, payload) -> () -> {};
     private double loss;
     private double duplication;
     private long lost;
@@ -36,6 +38,7 @@ public final class SimulatedNetwork {
     private static final class Way {
         private final Map<String, Stream> streams = new HashMap<>();
         private boolean cut;
+        private long latency;
 
         Stream stream(String name) {
             return streams.computeIfAbsent(name, absent -> new Stream());
@@ -55,6 +58,21 @@ public final class SimulatedNetwork {
     public void setDelay(Duration minimum, Duration maximum) {
         delayMinimum = minimum.toNanos();
         delayMaximum = maximum.toNanos();
+    }
+
+    /** Adds a constant time to the delay of each message in one direction. */
+    public void setLatency(MemberId from, MemberId to, Duration latency) {
+        way(from, to).latency = latency.toNanos();
+    }
+
+    /** Replaces the observer. */
+    @Experimental
+    public void observe(MessageObserver next) {
+        observer = next;
+    }
+
+    MessageObserver observer() {
+        return observer;
     }
 
     /** Part of the messages that are lost, from 0 to 1. */
@@ -141,11 +159,11 @@ public final class SimulatedNetwork {
         }
         Way way = way(from, to.memberId());
         Stream order = way.stream(stream);
-        order.lastArrival = Math.max(simulation.nanoseconds() + delay(), order.lastArrival + 1);
+        order.lastArrival = Math.max(simulation.nanoseconds() + way.latency + delay(), order.lastArrival + 1);
         arriveAt(order.lastArrival, way, to, arrival);
         if (random.nextDouble() < duplication) {
             repeated++;
-            arriveAt(simulation.nanoseconds() + delay() + delay(), way, to, arrival);
+            arriveAt(simulation.nanoseconds() + way.latency + delay() + delay(), way, to, arrival);
         }
     }
 

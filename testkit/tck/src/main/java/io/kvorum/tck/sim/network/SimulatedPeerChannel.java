@@ -40,14 +40,17 @@ final class SimulatedPeerChannel implements PeerChannel {
 
     @Override
     public void send(MemberId to, Urgency urgency, Bytes head, Bytes... shared) {
+        Bytes message = concatenate(head, shared);
+        Runnable delivered = observe(transport.memberId(), to, MessageObserver.Kind.MESSAGE, message);
         SimulatedPeerTransport target = transport.alive() ? transport.find(to) : null;
         if (target == null) {
             return;
         }
-        Bytes message = concatenate(head, shared);
+
         String stream = urgency == Urgency.URGENT ? urgentStream : bulkStream;
         transport.network().carry(transport.memberId(), target, stream, () -> {
             if (target.accepts(transport)) {
+                delivered.run();
                 // A full lane drops the message, as a full queue does
                 target.lane().offer(() -> target.openChannel(name).receiver().onMessage(transport.memberId(), message));
             }
@@ -70,11 +73,13 @@ final class SimulatedPeerChannel implements PeerChannel {
                         () -> answer.completeExceptionally(
                                 new PeerCallException(Outcome.UNKNOWN, "timed out waiting for a response from " + to)));
         answer.whenComplete((bytes, failure) -> deadline.cancel());
+        Runnable delivered = observe(transport.memberId(), target.memberId(), MessageObserver.Kind.REQUEST, request);
         boolean[] arrived = new boolean[1];
         transport.network().carry(transport.memberId(), target, name + "/call", () -> {
             // A connection repeats bytes, never a call
             if (!arrived[0]) {
                 arrived[0] = true;
+                delivered.run();
                 target.lane().offer(() -> handle(target, request, answer));
             }
         });
@@ -101,7 +106,12 @@ final class SimulatedPeerChannel implements PeerChannel {
         Optional<MemberId> from = member ? Optional.of(transport.memberId()) : Optional.empty();
         target.openChannel(name).receiver().onCall(from, request).whenComplete((bytes, failure) -> {
             if (failure == null) {
-                answerLater(target, () -> answer.complete(bytes));
+                Runnable delivered =
+                        observe(target.memberId(), transport.memberId(), MessageObserver.Kind.RESPONSE, bytes);
+                answerLater(target, () -> {
+                    delivered.run();
+                    answer.complete(bytes);
+                });
             } else {
                 answerLater(
                         target,
@@ -109,6 +119,10 @@ final class SimulatedPeerChannel implements PeerChannel {
                                 new PeerCallException(Outcome.REFUSED, String.valueOf(failure.getMessage()))));
             }
         });
+    }
+
+    private Runnable observe(MemberId from, MemberId to, MessageObserver.Kind kind, Bytes payload) {
+        return transport.network().observer().sent(from, to, name, kind, payload);
     }
 
     private void answerLater(SimulatedPeerTransport target, Runnable completion) {

@@ -35,7 +35,11 @@ final class SimulatedSnapshotStream {
 
     CompletionStage<Void> send(Bytes head) {
         watchForStall(moves);
+        Runnable delivered = sender.network()
+                .observer()
+                .sent(sender.memberId(), receiver.memberId(), channel, MessageObserver.Kind.SNAPSHOT, head);
         toReceiver(() -> {
+            delivered.run();
             if (!receiver.accepts(sender)) {
                 toSender(() -> fail(Outcome.REFUSED, "not a member"));
                 return;

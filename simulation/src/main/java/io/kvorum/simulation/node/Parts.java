@@ -82,7 +82,13 @@ public record Parts(
      * @throws IllegalArgumentException if a setting is unknown or invalid
      */
     public static Parts of(ConsensusFactory consensus, Map<String, String> settings) {
-        RealStorage.config("consensus " + consensus.name(), consensus.configKeys(), settings);
+        settings.forEach((name, value) -> {
+            try {
+                RealStorage.config("consensus " + consensus.name(), consensus.configKeys(), Map.of(name, value));
+            } catch (IllegalArgumentException invalid) {
+                throw new IllegalArgumentException(name + "=" + value + ": " + invalid.getMessage(), invalid);
+            }
+        });
         return new Parts(
                 disk -> consensus,
                 settings,

@@ -19,19 +19,19 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -150,10 +150,8 @@ public final class Kvorum implements AutoCloseable {
     }
 
     static void deleteTree(Path directory) {
-        try (Stream<Path> entries = Files.walk(directory)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(entry);
-            }
+        try {
+            Volumes.deleteRecursively(Volume.local(), directory);
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot delete the temporary directory " + directory, failure);
         }

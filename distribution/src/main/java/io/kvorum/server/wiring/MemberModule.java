@@ -29,7 +29,9 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.state.deferred.DeferringStorage;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -78,9 +80,11 @@ final class MemberModule extends AbstractModule {
     FlushTrackingStorage flushTrackingStorage(DataDirectory directory, NodeRuntime runtime) {
         Part part = configuration.parts().storage();
         StorageFactory factory = (StorageFactory) part.factory();
+        Path files = directory.of("storage");
         Contexts.ForStorage context = new Contexts.ForStorage(
                 runtime,
-                directory.of("storage"),
+                Volumes.pinned(directory.volume(), files),
+                files,
                 Engine.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
         FlushTrackingStorage storage =

@@ -7,7 +7,6 @@ import com.google.inject.Provides;
 import com.google.inject.ProvisionException;
 import com.google.inject.Singleton;
 import com.google.inject.Stage;
-import io.kvorum.formats.DiskSpace;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.bootstrap.DirectorySettings;
 import io.kvorum.server.bootstrap.SystemNameService;
@@ -33,6 +32,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.state.schema.MarkedStorage;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ public final class Restoration {
 
     private static boolean isFullDisk(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (DiskSpace.reportsFull(cause)) {
+            if (VolumeFullException.isReportedBy(cause)) {
                 return true;
             }
         }

@@ -8,6 +8,7 @@ import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -126,12 +127,13 @@ final class FormerLayoutTest {
 
     private List<Step> steps() throws IOException {
         Files.createDirectories(data.resolve("member"));
-        return new FormerLayout(data, MemberPlaces.in(data), part -> true).steps(FormerLayout.identityAt(data));
+        FormerLayout former = new FormerLayout(data, MemberPlaces.in(data), part -> true);
+        return former.steps(former.identity(false));
     }
 
     @Test
     void anEarlierReleaseThatIsAtWorkThereIsNotDisturbed() throws IOException {
-        try (DirectoryLock atWork = DirectoryLock.take(data, data.resolve("kvorum.lock"))) {
+        try (DirectoryLock atWork = DirectoryLock.take(Volume.local(), data, data.resolve("kvorum.lock"), false)) {
             assertThatThrownBy(this::open).hasMessageContaining("is in use by process");
             assertThat(data.resolve("storage/CURRENT")).exists();
             assertThat(data.resolve("kvorum.identity"))

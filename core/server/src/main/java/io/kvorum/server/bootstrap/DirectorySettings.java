@@ -8,8 +8,10 @@ import io.kvorum.server.directory.LocalDirectory;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.directory.PluginNames;
 import io.kvorum.server.plugin.Part;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalFactory;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -27,7 +29,12 @@ public record DirectorySettings(Configuration configuration) implements LocalDir
 
     @Override
     public DataDirectory open(boolean damaged) {
-        DataDirectory directory = DataDirectory.open(Path.of(configuration.dataDirectory()), walDirectory(), damaged);
+        DataDirectory directory = DataDirectory.open(
+                Volume.local(),
+                InstantSource.system(),
+                Path.of(configuration.dataDirectory()),
+                walDirectory(),
+                damaged);
         directory.warnings().forEach(LOG::warn);
         return directory;
     }

@@ -1,24 +1,31 @@
 package io.kvorum.server.directory;
 
-import io.kvorum.formats.DirectoryKeys;
+import io.kvorum.formats.FileMode;
 import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.DataLossException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeDecorator;
+import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An open data directory: it exists, it is ours, and nobody else uses it until {@link #close}. One thread; the identity may
@@ -31,22 +38,29 @@ public final class DataDirectory implements AutoCloseable {
     /** Where a member keeps certificates that it made for itself (C26), which is before it opens the rest. */
     public static final String CERTIFICATES = "fixtures";
 
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+    private static final String REPLACED = "a directory was replaced, unmounted or deleted while it was in use: ";
     private static final long CHECKPOINT_RESERVE_BYTES = 512L << 20;
 
     private final Path directory;
     private final MemberPlaces places;
     private final Optional<Path> walDirectory;
-    private final DirectoryLock lock;
-    private final DirectoryKeys keys;
+    private final Volume volume;
+    private final InstantSource clock;
+
+    /** The identities that {@code member} and {@code --wal-dir} had when they were opened. */
+    private final Map<Path, String> keys = new LinkedHashMap<>();
+
     private final FormerLayout former;
+    private DirectoryLock lock = DirectoryLock.NONE;
     private Optional<NodeIdentity> identity = Optional.empty();
 
-    private DataDirectory(Path directory, Optional<Path> walDirectory, DirectoryLock lock, DirectoryKeys keys) {
-        this.keys = keys;
+    private DataDirectory(Volume volume, InstantSource clock, Path directory, Optional<Path> walDirectory) {
+        this.volume = volume;
+        this.clock = clock;
         this.directory = directory;
-        this.places = MemberPlaces.in(directory);
+        this.places = MemberPlaces.in(volume, directory);
         this.walDirectory = walDirectory;
-        this.lock = lock;
         this.former = new FormerLayout(directory, places, part -> !part.equals("wal") || walDirectory.isEmpty());
     }
 
@@ -57,57 +71,53 @@ public final class DataDirectory implements AutoCloseable {
      * @throws ComponentException if it cannot be used: no access (C67), in use, another program's, or damaged
      */
     public static DataDirectory open(Path directory, Optional<Path> walDirectory) {
-        return open(directory, walDirectory, false);
+        return open(Volume.local(), InstantSource.system(), directory, walDirectory, false);
     }
 
     /**
-     * The same for a member that may be about to be replaced.
+     * The same on any volume.
      *
-     * @param damaged whether to accept a missing or damaged identity file
+     * @param clock names the directories of data that is set aside
+     * @param damaged whether to accept a missing or damaged identity file, because the member may be replaced
      */
-    public static DataDirectory open(Path directory, Optional<Path> walDirectory, boolean damaged) {
-        DirectoryLock lock = null;
+    public static DataDirectory open(
+            Volume volume, InstantSource clock, Path directory, Optional<Path> walDirectory, boolean damaged) {
+        DataDirectory opened = new DataDirectory(volume, clock, directory, walDirectory);
         try {
-            OwnerOnly.createDirectories(directory);
-            MemberPlaces places = MemberPlaces.in(directory);
-            boolean moves = FormerLayout.identityAt(directory, damaged).isPresent();
-            boolean interrupted = Files.exists(places.moving());
-            if (!moves && !damaged && !interrupted && !Files.exists(places.identity())) {
-                refuseOthersData(directory, places);
-            }
-            OwnerOnly.createDirectories(places.member());
-            // Before the lock, so that a volume that is mounted in between is noticed.
-            DirectoryKeys keys = DirectoryKeys.of(places.member());
-            lock = DirectoryLock.take(directory, places.lock());
-            if (walDirectory.isPresent()) {
-                prepareWalDirectory(walDirectory.get());
-                keys = keys.and(walDirectory.get());
-            }
-            DataDirectory opened = new DataDirectory(directory, walDirectory, lock, keys);
-            opened.read(moves, damaged || interrupted);
-            if (Files.exists(places.moving())) {
-                opened.quarantine().finish();
-                opened.identity = Optional.empty();
-            }
+            opened.access(() -> opened.recover(damaged));
             return opened;
-        } catch (IOException failure) {
-            giveBack(lock);
-            throw inaccessible(directory, failure);
         } catch (RuntimeException failure) {
-            giveBack(lock);
+            opened.close();
             throw failure;
         }
     }
 
-    private static void giveBack(DirectoryLock lock) {
-        if (lock != null) {
-            lock.close();
+    private void recover(boolean damaged) throws IOException {
+        Volumes.createDirectoryDurably(volume, directory);
+        boolean needsNoIdentity = damaged || volume.exists(places.moving());
+        if (former.identity(damaged).isEmpty() && !needsNoIdentity && !volume.exists(places.identity())) {
+            refuseOthersData();
         }
+        Volumes.createDirectoryDurably(volume, places.member());
+        // Before the lock, so that a volume that is mounted in between is noticed.
+        keys.put(places.member(), volume.identity(places.member()));
+        lock = DirectoryLock.take(volume, directory, places.lock(), false);
+        // A killed process may have renamed a file without syncing the name, and this one is about to rely on it.
+        volume.syncDirectory(places.member());
+        walDirectory.ifPresent(this::prepareWalDirectory);
+        former.migrate(needsNoIdentity);
+        readIdentity(needsNoIdentity);
+        if (volume.exists(places.moving())) {
+            quarantine().finish();
+            identity = Optional.empty();
+        }
+        leaveTraces();
     }
 
-    private static void prepareWalDirectory(Path directory) {
+    private void prepareWalDirectory(Path directory) {
         try {
-            OwnerOnly.createDirectories(directory);
+            Volumes.createDirectoryDurably(volume, directory);
+            keys.put(directory, volume.identity(directory));
             if (!Files.isWritable(directory)) {
                 throw new IOException(directory + " is read-only");
             }
@@ -117,14 +127,14 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Files that are nobody's data are no obstacle: a log, certificates, what the programs around etcd keep there. */
-    private static void refuseOthersData(Path directory, MemberPlaces places) throws IOException {
-        if (EtcdTraces.areIn(places.member())) {
+    private void refuseOthersData() throws IOException {
+        if (EtcdTraces.areIn(places)) {
             throw new ComponentException(directory
                     + " is a data directory of etcd, which Kvorum does not read. Stop etcd and convert it with 'kvorumutl migrate "
                     + directory + " --output=NEW_DIR', or save a snapshot"
                     + " (etcdctl snapshot save) and restore it into a new directory (kvorum restore FILE)");
         }
-        if (FormerLayout.hasLostIdentity(directory) || MemberPlaces.holdsFiles(places.of("storage"))) {
+        if (former.hasLostIdentity() || places.holdsFiles(places.of("storage"))) {
             throw new ComponentException(
                     directory + " contains member data, but its file " + MemberPlaces.IDENTITY
                             + " is missing. Restore that file, choose another directory with --data-dir, or recover the data with"
@@ -133,34 +143,37 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** @param moves whether an earlier release has its data there, and may be at work */
-    private void read(boolean moves, boolean damaged) throws IOException {
-        DirectoryLock formerLock = moves ? DirectoryLock.take(directory, directory.resolve(MemberPlaces.LOCK)) : null;
+    private void readIdentity(boolean damaged) throws IOException {
         try {
-            // Once more: it may have been moved, or changed, before it was locked.
-            for (Step step : former.steps(FormerLayout.identityAt(directory, damaged))) {
-                step.run();
-            }
-        } finally {
-            giveBack(formerLock);
-        }
-        if (Files.exists(places.identity())) {
-            String text = new String(Files.readAllBytes(places.identity()), StandardCharsets.UTF_8);
-            try {
-                identity =
-                        Optional.of(NodeIdentity.decode(text, places.identity().toString()));
-                leaveTraces();
-            } catch (ComponentException unreadable) {
-                if (!damaged) {
-                    throw unreadable;
-                }
+            identity = places.textOf(places.identity())
+                    .map(text -> NodeIdentity.decode(text, places.identity().toString()));
+        } catch (ComponentException unreadable) {
+            if (!damaged) {
+                throw unreadable;
             }
         }
     }
 
     private void leaveTraces() throws IOException {
-        if (identity.orElseThrow().started()) {
-            EtcdTraces.leaveIn(places.member());
+        if (identity.filter(NodeIdentity::started).isPresent()) {
+            unlessFull(() -> EtcdTraces.leaveIn(places));
+        }
+    }
+
+    /** For files that a member can run without. It must start on a full disk, so that clients can free space. */
+    private static void unlessFull(Step write) throws IOException {
+        try {
+            write.run();
+        } catch (VolumeFullException full) {
+            LOG.warn("postponing a write until the next start: {}", full.getMessage());
+        }
+    }
+
+    private void access(Step step) {
+        try {
+            step.run();
+        } catch (IOException failure) {
+            throw inaccessible(directory, failure);
         }
     }
 
@@ -176,7 +189,7 @@ public final class DataDirectory implements AutoCloseable {
             if (identity.isEmpty()) {
                 former.writeNotice();
             }
-            OwnerOnly.replace(places.identity(), newIdentity.encode());
+            Volumes.replace(volume, places.identity(), newIdentity.encode());
             identity = Optional.of(newIdentity);
             leaveTraces();
         } catch (IOException failure) {
@@ -194,25 +207,17 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Keeps durably that a snapshot is restored here: until {@link #endRestoration} no member may start with what is there. */
     public void beginRestoration() {
-        try {
-            OwnerOnly.replace(places.restoring(), new byte[0]);
-        } catch (IOException failure) {
-            throw inaccessible(directory, failure);
-        }
+        mark(places.restoring(), "");
     }
 
     /** The member has everything. A crash before this does no harm, as a member that has started counts as restored. */
     public void endRestoration() {
-        try {
-            Files.deleteIfExists(places.restoring());
-        } catch (IOException failure) {
-            throw inaccessible(directory, failure);
-        }
+        delete(places.restoring());
     }
 
     /** @throws ComponentException if a restoration failed or was cut short here, and the data are not whole */
     public void requireRestored() {
-        if (Files.exists(places.restoring())) {
+        if (places.exists(places.restoring())) {
             throw new ComponentException("a snapshot restore was interrupted in " + directory
                     + ", so the data is incomplete. Delete " + places.member() + " and run kvorum restore again");
         }
@@ -229,12 +234,8 @@ public final class DataDirectory implements AutoCloseable {
         mark(places.lost(), reason);
     }
 
-    private void mark(Path file, String reason) {
-        try {
-            OwnerOnly.replace(file, reason.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException failure) {
-            throw inaccessible(directory, failure);
-        }
+    private void mark(Path file, String text) {
+        access(() -> places.update(file, text));
     }
 
     /** The reason given to {@link #markLost}. */
@@ -244,7 +245,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private Optional<String> textOf(Path file) {
         try {
-            return MemberPlaces.textOf(file);
+            return places.textOf(file);
         } catch (IOException failure) {
             throw inaccessible(directory, failure);
         }
@@ -264,21 +265,41 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Identifies the directory that was opened, whatever it holds. */
-    public String volume() {
-        return keys.keys().get(places.member());
+    public String key() {
+        return keys.get(places.member());
+    }
+
+    /** Refuses to open or change files once this directory {@link #isReplaced}. */
+    public Volume volume() {
+        return new VolumeDecorator(volume) {
+            @Override
+            protected Volume checked() throws IOException {
+                if (isReplaced()) {
+                    throw new IOException(REPLACED + keys.keySet());
+                }
+                return volume;
+            }
+        };
     }
 
     /** Whether the directory that was opened, or that of its log, is no longer at its path. Any thread. */
     public boolean isReplaced() {
-        return keys.haveChanged();
+        try {
+            for (Map.Entry<Path, String> known : keys.entrySet()) {
+                if (!volume.identity(known.getKey()).equals(known.getValue())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException unknown) {
+            return false; // The log or the storage reports a failing disk.
+        }
     }
 
     /** @throws ComponentException if the directory {@link #isReplaced} */
     public void requireInPlace() {
-        try {
-            keys.requireUnchanged();
-        } catch (IOException replaced) {
-            throw new ComponentException(replaced.getMessage(), replaced);
+        if (isReplaced()) {
+            throw new ComponentException(REPLACED + keys.keySet());
         }
     }
 
@@ -290,7 +311,7 @@ public final class DataDirectory implements AutoCloseable {
                     .append(lostMark());
             for (String part : List.of("wal", "storage")) {
                 for (Path entry : quarantine().dataIn(placeOf(part))) {
-                    text.append(entry).append(DirectoryKeys.keyOf(entry));
+                    text.append(entry).append(volume.identity(entry));
                 }
             }
             return text.toString();
@@ -309,13 +330,11 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private void delete(Path file) {
-        try {
-            if (Files.deleteIfExists(file)) {
-                OwnerOnly.syncDirectory(places.member());
+        access(() -> {
+            if (volume.delete(file)) {
+                volume.syncDirectory(places.member());
             }
-        } catch (IOException failure) {
-            throw inaccessible(directory, failure);
-        }
+        });
     }
 
     /** Whether the log or the storage has files. */
@@ -335,7 +354,7 @@ public final class DataDirectory implements AutoCloseable {
     public void requireReplaceable() {
         requireNoLogElsewhere();
         try {
-            if (MemberPlaces.holdsFiles(places.of("wal")) && !Files.isSameFile(of("wal"), places.of("wal"))) {
+            if (places.holdsFiles(places.of("wal")) && !isWal(places.of("wal"))) {
                 throw new ComponentException(
                         "cannot start with --wal-dir=" + placeOf("wal") + ", and " + places.of("wal")
                                 + " contains a log too; remove the flag, or delete the log that is obsolete");
@@ -360,10 +379,7 @@ public final class DataDirectory implements AutoCloseable {
         // Unlike Path, File accepts the text of a damaged record.
         File last = new File(textOf(places.walLocation()).orElse(""));
         try {
-            if (last.isAbsolute()
-                    && last.isDirectory()
-                    && MemberPlaces.holdsFiles(last.toPath())
-                    && !Files.isSameFile(last.toPath(), of("wal"))) {
+            if (last.isAbsolute() && last.isDirectory() && places.holdsFiles(last.toPath()) && !isWal(last.toPath())) {
                 throw new ComponentException("this member's write-ahead log is in " + last + ", not in "
                         + placeOf("wal") + "; start with --wal-dir=" + last + ", or delete " + places.walLocation()
                         + " if that log is obsolete");
@@ -371,6 +387,10 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException failure) {
             throw inaccessible(last.toPath(), failure);
         }
+    }
+
+    private boolean isWal(Path path) throws IOException {
+        return volume.identity(path).equals(volume.identity(of("wal")));
     }
 
     /** Leaves the directory without an identity and without data. Nothing is deleted; returns where the data is now. */
@@ -389,19 +409,12 @@ public final class DataDirectory implements AutoCloseable {
                 .filter(part -> !placeOf(part).equals(places.of(part)))
                 .map(this::placeOf)
                 .toList();
-        return new Quarantine(directory, places, elsewhere);
+        return new Quarantine(directory, places, elsewhere, clock);
     }
 
     /** Keeps which release has read everything here and serves; for the one that cannot, some day. */
     public void noteRelease(String release) {
-        try {
-            byte[] name = (release + "\n").getBytes(StandardCharsets.UTF_8);
-            if (!Files.exists(places.release()) || !Arrays.equals(Files.readAllBytes(places.release()), name)) {
-                OwnerOnly.replace(places.release(), name);
-            }
-        } catch (IOException failure) {
-            throw inaccessible(directory, failure);
-        }
+        access(() -> unlessFull(() -> places.update(places.release(), release + "\n")));
     }
 
     /** The release that served in a directory last; empty if it has not said so. */
@@ -429,13 +442,13 @@ public final class DataDirectory implements AutoCloseable {
     /** Where the checkpoints of the key index are. */
     public CheckpointFiles checkpoint() {
         return new CheckpointFiles(
-                new IndexFile(places.index(), CHECKPOINT_RESERVE_BYTES, keys),
-                new IndexFile(places.indexChanges(), CHECKPOINT_RESERVE_BYTES, keys));
+                new IndexFile(places.index(), CHECKPOINT_RESERVE_BYTES, volume()),
+                new IndexFile(places.indexChanges(), CHECKPOINT_RESERVE_BYTES, volume()));
     }
 
     /** Where the positions that exporters have acknowledged are saved. */
     public CheckpointFile exportPositions() {
-        return new IndexFile(places.exportPositions(), 0, keys);
+        return new IndexFile(places.exportPositions(), 0, volume());
     }
 
     /** The directory itself. */
@@ -447,7 +460,7 @@ public final class DataDirectory implements AutoCloseable {
     public Path of(String part) {
         Path path = placeOf(part);
         try {
-            OwnerOnly.createDirectories(path);
+            Volumes.createDirectoryDurably(volume, path);
             return path;
         } catch (IOException failure) {
             throw inaccessible(path, failure);
@@ -465,7 +478,7 @@ public final class DataDirectory implements AutoCloseable {
     public boolean isEmpty(String part) {
         Path path = placeOf(part);
         try {
-            return !MemberPlaces.holdsFiles(path);
+            return !places.holdsFiles(path);
         } catch (IOException failure) {
             throw inaccessible(path, failure);
         }
@@ -474,7 +487,7 @@ public final class DataDirectory implements AutoCloseable {
     /** What was odd about it; for the log. */
     public List<String> warnings() {
         try {
-            String mode = OwnerOnly.modeOf(directory);
+            String mode = FileMode.of(directory);
             return mode.isEmpty() || mode.equals("rwx------")
                     ? List.of()
                     : List.of("data directory " + directory + " has mode " + mode

@@ -1,11 +1,10 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Distinguishes an etcd data directory from Kvorum's, and creates {@code snap/db}. To detect an existing member, etcd
@@ -19,35 +18,31 @@ final class EtcdTraces {
     private EtcdTraces() {}
 
     /** Whether etcd has written to this {@code member} directory, which has no Kvorum identity file. */
-    static boolean areIn(Path member) throws IOException {
-        return Files.isRegularFile(database(member)) && !isOurs(database(member))
-                || hasLogOfEtcd(member.resolve("wal"));
+    static boolean areIn(MemberPlaces places) throws IOException {
+        Volume volume = places.volume();
+        Path log = places.of("wal");
+        return hasEtcdDatabase(places)
+                || (volume.isDirectory(log) && volume.list(log).stream().anyMatch(name -> name.endsWith(".wal")));
     }
 
-    private static boolean hasLogOfEtcd(Path log) throws IOException {
-        if (!Files.isDirectory(log)) {
-            return false;
-        }
-        try (Stream<Path> files = Files.list(log)) {
-            return files.anyMatch(file -> file.getFileName().toString().endsWith(".wal"));
-        }
-    }
-
-    private static boolean isOurs(Path database) throws IOException {
-        return Files.size(database) == DATABASE.length()
-                && MemberPlaces.textOf(database).equals(Optional.of(DATABASE));
+    private static boolean hasEtcdDatabase(MemberPlaces places) throws IOException {
+        Path file = database(places);
+        return places.exists(file)
+                && !places.volume().isDirectory(file)
+                && !(places.sizeOf(file) == DATABASE.length()
+                        && places.textOf(file).equals(Optional.of(DATABASE)));
     }
 
     /** Creates a placeholder {@code snap/db}, so that etcd tooling sees that a member has started here. */
-    static void leaveIn(Path member) throws IOException {
-        Path database = database(member);
-        if (!Files.exists(database)) {
-            OwnerOnly.createDirectories(database.getParent());
-            OwnerOnly.replace(database, DATABASE.getBytes(StandardCharsets.US_ASCII));
+    static void leaveIn(MemberPlaces places) throws IOException {
+        Path database = database(places);
+        if (!places.exists(database)) {
+            Volumes.createDirectoryDurably(places.volume(), database.getParent());
+            places.update(database, DATABASE);
         }
     }
 
-    private static Path database(Path member) {
-        return member.resolve("snap").resolve("db");
+    private static Path database(MemberPlaces places) {
+        return places.member().resolve("snap").resolve("db");
     }
 }

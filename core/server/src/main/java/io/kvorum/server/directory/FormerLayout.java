@@ -2,13 +2,11 @@ package io.kvorum.server.directory;
 
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.DataLossException;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +45,7 @@ final class FormerLayout {
     private final Predicate<String> mayMove;
     private final MemberPlaces places;
     private final TreeSet<String> atTop = new TreeSet<>();
+    private DirectoryLock held = DirectoryLock.NONE;
 
     /** @param mayMove false for an entry whose current path is named by a setting */
     FormerLayout(Path top, MemberPlaces places, Predicate<String> mayMove) {
@@ -57,23 +56,18 @@ final class FormerLayout {
         this.mayMove = mayMove;
     }
 
-    /** The identity at the top level; empty unless a member of an earlier release has its data there. */
-    static Optional<NodeIdentity> identityAt(Path top) throws IOException {
-        return identityAt(top, false);
-    }
-
     /**
-     * If the identity in {@code member} exists, it takes precedence, and a damaged top-level file is treated as a damaged notice.
+     * The identity at the top level; empty unless a member of an earlier release has its data there. If the identity in {@code member}
+     * exists, it takes precedence, and a damaged top-level file is treated as a damaged notice.
      *
      * @param damaged whether to accept a damaged file in any case
      */
-    static Optional<NodeIdentity> identityAt(Path top, boolean damaged) throws IOException {
-        Path file = top.resolve(MemberPlaces.IDENTITY);
-        Optional<String> text = MemberPlaces.textOf(file).filter(content -> !content.startsWith(NOTICE_START));
+    Optional<NodeIdentity> identity(boolean damaged) throws IOException {
+        Optional<String> text = places.textOf(notice).filter(content -> !content.startsWith(NOTICE_START));
         try {
-            return text.map(content -> NodeIdentity.decode(content, file.toString(), NodeIdentity.FORMER_FORMATS));
+            return text.map(content -> NodeIdentity.decode(content, notice.toString(), NodeIdentity.FORMER_FORMATS));
         } catch (ComponentException unreadable) {
-            boolean dispensable = damaged || Files.exists(MemberPlaces.in(top).identity());
+            boolean dispensable = damaged || places.exists(places.identity());
             if (dispensable && unreadable.getCause() instanceof DataLossException) {
                 return Optional.empty();
             }
@@ -82,16 +76,14 @@ final class FormerLayout {
     }
 
     /** Whether the top level has data but no identity file. */
-    static boolean hasLostIdentity(Path top) throws IOException {
-        return !Files.exists(top.resolve(MemberPlaces.IDENTITY))
-                && Files.exists(top.resolve(MemberPlaces.LOCK))
-                && MemberPlaces.holdsFiles(top.resolve("storage"));
+    boolean hasLostIdentity() throws IOException {
+        return !places.exists(notice) && places.exists(lock) && places.holdsFiles(top.resolve("storage"));
     }
 
     /** Finds the entries that are still at the top level, when no readable identity or notice lists them. */
     void findLost() throws IOException {
         for (String entry : ENTRIES) {
-            if (MemberPlaces.holdsFiles(top.resolve(entry)) && !MemberPlaces.holdsFiles(places.of(entry))) {
+            if (places.holdsFiles(top.resolve(entry)) && !places.holdsFiles(places.of(entry))) {
                 atTop.add(entry);
             }
         }
@@ -100,6 +92,21 @@ final class FormerLayout {
     /** Whether an entry is used at the top level, where earlier releases kept it. */
     boolean isAtTop(String part) {
         return atTop.contains(part);
+    }
+
+    /** Runs the remaining steps. Fails if an earlier release is using the directory. */
+    void migrate(boolean damaged) throws IOException {
+        if (identity(damaged).isPresent()) {
+            held = DirectoryLock.take(places.volume(), top, lock, false);
+        }
+        try {
+            // The identity may have changed before the lock was taken.
+            for (Step step : steps(identity(damaged))) {
+                step.run();
+            }
+        } finally {
+            held.close();
+        }
     }
 
     /**
@@ -114,20 +121,24 @@ final class FormerLayout {
             ENTRIES.stream().filter(this::exists).forEach(atTop::add);
         } else if (isNoticeDamaged()) {
             findLost();
-            return Files.exists(places.identity()) ? List.of(this::writeNotice) : List.of();
-        } else if (Files.exists(notice) && Files.exists(places.identity())) {
+            return places.exists(places.identity()) ? List.of(this::writeNotice) : List.of();
+        } else if (places.exists(notice) && places.exists(places.identity())) {
             // A notice without an identity would describe a member whose data was removed.
             moving = readNotice();
         }
         List<Step> steps = new ArrayList<>();
         former.ifPresent(identity -> {
-            steps.add(() -> OwnerOnly.replace(places.identity(), identity.encode()));
+            steps.add(() -> Volumes.replace(places.volume(), places.identity(), identity.encode()));
             // From here on, earlier releases refuse the directory, and the identity in "member" applies.
             steps.add(() -> writeNotice(MOVING + "\n"));
         });
         if (moving) {
             ENTRIES.stream().filter(atTop::contains).forEach(entry -> steps.add(() -> move(entry)));
-            steps.add(() -> Files.deleteIfExists(lock));
+            steps.add(() -> {
+                held.close();
+                places.volume().delete(lock);
+                places.volume().syncDirectory(top);
+            });
             steps.add(this::writeNotice);
         }
         return steps;
@@ -135,7 +146,7 @@ final class FormerLayout {
 
     /** The notice has no checksum, but its last line shows that it is complete. */
     private boolean isNoticeDamaged() throws IOException {
-        return MemberPlaces.textOf(notice)
+        return places.textOf(notice)
                 .filter(text ->
                         !text.startsWith(NOTICE_START) || !text.contains("\n" + ABOUT) || text.contains("\uFFFD"))
                 .isPresent();
@@ -143,7 +154,7 @@ final class FormerLayout {
 
     /** Returns whether the migration was interrupted. If it was not, the remaining top-level entries are never moved automatically. */
     private boolean readNotice() throws IOException {
-        List<String> lines = Files.readAllLines(notice);
+        List<String> lines = places.textOf(notice).orElseThrow().lines().toList();
         for (String line : lines) {
             if (line.startsWith(AT_TOP)) {
                 Stream.of(line.substring(AT_TOP.length()).split(","))
@@ -162,12 +173,12 @@ final class FormerLayout {
 
     /** Also true for a symbolic link to a disk that is currently missing. */
     private boolean exists(String entry) {
-        return Files.exists(top.resolve(entry), LinkOption.NOFOLLOW_LINKS);
+        return places.exists(top.resolve(entry)) || Files.isSymbolicLink(top.resolve(entry));
     }
 
     /** Whether an interrupted migration or an operator has already moved the entry. */
     private boolean isMoved(String entry) throws IOException {
-        return !MemberPlaces.holdsFiles(top.resolve(entry)) && MemberPlaces.holdsFiles(places.of(entry));
+        return !places.holdsFiles(top.resolve(entry)) && places.holdsFiles(places.of(entry));
     }
 
     /** Also written in a new directory, which earlier releases would otherwise mistake for etcd's. */
@@ -179,10 +190,7 @@ final class FormerLayout {
         String text = NOTICE_START + AT_TOP + String.join(",", atTop) + "\n" + progress + ABOUT
                 + "The data of this member of Kvorum are in the directory member."
                 + " This file keeps releases out that do not look there.\n";
-        byte[] wanted = text.getBytes(StandardCharsets.UTF_8);
-        if (!MemberPlaces.textOf(notice).equals(Optional.of(text))) {
-            OwnerOnly.replace(notice, wanted);
-        }
+        places.update(notice, text);
     }
 
     private void move(String entry) throws IOException {
@@ -192,23 +200,21 @@ final class FormerLayout {
             atTop.remove(entry);
             return;
         }
-        if (MemberPlaces.holdsFiles(place)) {
+        if (places.holdsFiles(place)) {
             throw new ComponentException("both " + old + " and " + place
                     + " contain data of this member; move the obsolete one elsewhere and restart");
         }
-        if (!mayMove.test(entry)
-                || isRelativeLink(old)
-                || !DISPENSABLE.contains(entry) && !MemberPlaces.holdsFiles(old)) {
+        if (!mayMove.test(entry) || isRelativeLink(old) || !DISPENSABLE.contains(entry) && !places.holdsFiles(old)) {
             return;
         }
-        OwnerOnly.createDirectories(place.getParent());
+        Volumes.createDirectoryDurably(places.volume(), place.getParent());
         try {
-            Files.move(old, place, StandardCopyOption.ATOMIC_MOVE);
+            places.volume().rename(old, place);
         } catch (FileSystemException mountPoint) {
             return; // Another disk is mounted there.
         }
-        OwnerOnly.syncDirectory(place.getParent());
-        OwnerOnly.syncDirectory(top);
+        places.volume().syncDirectory(place.getParent());
+        places.volume().syncDirectory(top);
         atTop.remove(entry);
     }
 

@@ -1,18 +1,13 @@
 package io.kvorum.server.directory;
 
-import io.kvorum.formats.DirectoryKeys;
-import io.kvorum.formats.DiskSpace;
-import io.kvorum.formats.PrivateFiles;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.state.mvcc.CheckpointFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /**
  * A file with a checkpoint of the key index, or of the exporters' positions. The next checkpoint is written to a draft
@@ -25,11 +20,11 @@ final class IndexFile implements CheckpointFile {
     private final Path file;
     private final Path draft;
     private final long reserveBytes;
-    private final DirectoryKeys location;
+    private final Volume volume;
 
     /** @param reserveBytes disk space to leave free for the log and the storage, which cannot work without it */
-    IndexFile(Path file, long reserveBytes, DirectoryKeys location) {
-        this.location = location;
+    IndexFile(Path file, long reserveBytes, Volume volume) {
+        this.volume = volume;
         this.file = file;
         this.draft = file.resolveSibling(file.getFileName() + ".draft");
         this.reserveBytes = reserveBytes;
@@ -37,45 +32,75 @@ final class IndexFile implements CheckpointFile {
 
     @Override
     public long size() throws IOException {
-        return Files.exists(file) ? Files.size(file) : 0;
+        if (!volume.exists(file)) {
+            return 0;
+        }
+        try (VolumeFile opened = volume.open(file, Volume.Mode.READ)) {
+            return opened.length();
+        }
     }
 
     @Override
     public InputStream read() throws IOException {
-        return Files.newInputStream(file);
+        return new Content(volume.open(file, Volume.Mode.READ));
     }
 
     @Override
     public OutputStream appendToDraft() throws IOException {
-        location.requireUnchanged();
-        return new Pieces(PrivateFiles.open(draft, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        return new Pieces(volume.open(draft, Volume.Mode.CREATE));
     }
 
     /** The directory is not synced: after a crash, either the old or the new checkpoint is usable. */
     @Override
     public void commitDraft() throws IOException {
-        location.requireUnchanged();
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        volume.rename(draft, file);
     }
 
     @Override
     public void deleteDraft() throws IOException {
-        location.requireUnchanged();
-        Files.deleteIfExists(draft);
+        volume.delete(draft);
     }
 
     @Override
     public void delete() throws IOException {
-        location.requireUnchanged();
-        Files.deleteIfExists(file);
+        volume.delete(file);
+    }
+
+    private static final class Content extends InputStream {
+        private final VolumeFile input;
+        private long position;
+
+        Content(VolumeFile input) {
+            this.input = input;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] single = new byte[1];
+            return read(single) < 0 ? -1 : single[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            ByteBuffer bytes = ByteBuffer.wrap(target, offset, length);
+            boolean filled = input.read(bytes, position);
+            int count = bytes.position() - offset;
+            position += count;
+            return filled || count > 0 ? count : -1;
+        }
+
+        @Override
+        public void close() throws IOException {
+            input.close();
+        }
     }
 
     private final class Pieces extends OutputStream {
-        private final FileChannel channel;
+        private final VolumeFile output;
         private long unsynced;
 
-        Pieces(FileChannel channel) {
-            this.channel = channel;
+        Pieces(VolumeFile output) {
+            this.output = output;
         }
 
         @Override
@@ -85,23 +110,21 @@ final class IndexFile implements CheckpointFile {
 
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
-            if (unsynced == 0 && DiskSpace.usableBytes(draft) < reserveBytes) {
+            if (unsynced == 0 && volume.usableBytes(draft) < reserveBytes) {
                 throw new IOException("less than " + (reserveBytes >> 20) + " MiB of disk space is free for " + draft);
             }
-            ByteBuffer bytes = ByteBuffer.wrap(source, offset, length);
-            while (bytes.hasRemaining()) {
-                unsynced += channel.write(bytes);
-            }
+            output.write(ByteBuffer.wrap(source, offset, length), output.length());
+            unsynced += length;
             if (unsynced >= PIECE_BYTES) {
-                channel.force(false);
+                output.sync();
                 unsynced = 0;
             }
         }
 
         @Override
         public void close() throws IOException {
-            try (channel) {
-                channel.force(false);
+            try (output) {
+                output.sync();
             }
         }
     }

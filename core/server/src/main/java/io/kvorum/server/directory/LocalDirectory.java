@@ -65,7 +65,7 @@ public final class LocalDirectory implements MemberDirectory, AutoCloseable {
                         known.stage() != NodeIdentity.Stage.BEGUN,
                         known.started()));
         return new Inspection(
-                open.root(), open.volume(), fingerprint, identity, open.holdsData(), damage, open.lostMark());
+                open.root(), open.key(), fingerprint, identity, open.holdsData(), damage, open.lostMark());
     }
 
     private void reopen() {

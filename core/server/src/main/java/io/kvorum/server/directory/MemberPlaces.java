@@ -1,11 +1,14 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The paths of a member's files. As in etcd, all are in the {@code member} subdirectory of the data directory, so other programs may keep
@@ -13,13 +16,17 @@ import java.util.stream.Stream;
  *
  * @param member that subdirectory
  */
-record MemberPlaces(Path member) {
+record MemberPlaces(Volume volume, Path member) {
     static final String IDENTITY = "kvorum.identity";
     static final String LOCK = "kvorum.lock";
     static final String MOVING = "kvorum.moving";
 
     static MemberPlaces in(Path dataDirectory) {
-        return new MemberPlaces(dataDirectory.resolve("member"));
+        return in(Volume.local(), dataDirectory);
+    }
+
+    static MemberPlaces in(Volume volume, Path dataDirectory) {
+        return new MemberPlaces(volume, dataDirectory.resolve("member"));
     }
 
     Path identity() {
@@ -81,24 +88,58 @@ record MemberPlaces(Path member) {
     }
 
     /** Damaged bytes become replacement characters, so that the caller's own check reports the damage. */
-    static Optional<String> textOf(Path file) throws IOException {
-        return Files.exists(file)
-                ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+    Optional<String> textOf(Path file) throws IOException {
+        return exists(file)
+                ? Optional.of(new String(Volumes.read(volume, file), StandardCharsets.UTF_8))
                 : Optional.empty();
     }
 
     /** Whether a directory contains anything other than a volume's own files; false if it does not exist. */
-    static boolean holdsFiles(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return false;
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return !entries.map(entry -> entry.getFileName().toString()).allMatch(MemberPlaces::isOfTheVolume);
+    boolean holdsFiles(Path directory) throws IOException {
+        return !entriesOf(directory).isEmpty();
+    }
+
+    /** The sorted entries of a directory, except the volume's own files. */
+    List<Path> entriesOf(Path directory) throws IOException {
+        return volume.list(directory).stream()
+                .filter(name -> !isOfTheVolume(name))
+                .map(directory::resolve)
+                .toList();
+    }
+
+    boolean exists(Path path) {
+        return volume.exists(path);
+    }
+
+    /** Replaces a file atomically and durably, unless it has this content. */
+    void update(Path file, String text) throws IOException {
+        if (!textOf(file).equals(Optional.of(text))) {
+            Volumes.replace(volume, file, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /** File systems and administration tools create such names: lost+found, .snapshot, .nfs0001, .gitkeep. */
-    static boolean isOfTheVolume(String name) {
+    private static boolean isOfTheVolume(String name) {
         return name.equals("lost+found") || name.startsWith(".");
+    }
+
+    /** The total length of a file or directory tree. Links count as empty, and so do files that are unreadable or deleted meanwhile. */
+    long sizeOf(Path path) {
+        try {
+            if (Files.isSymbolicLink(path)) {
+                return 0;
+            }
+            if (volume.isDirectory(path)) {
+                return volume.list(path).stream()
+                        .map(path::resolve)
+                        .mapToLong(this::sizeOf)
+                        .sum();
+            }
+            try (VolumeFile file = volume.open(path, Volume.Mode.READ)) {
+                return file.length();
+            }
+        } catch (IOException unreadable) {
+            return 0;
+        }
     }
 }

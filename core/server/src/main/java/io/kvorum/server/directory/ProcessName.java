@@ -1,5 +1,6 @@
 package io.kvorum.server.directory;
 
+import java.io.File;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ final class ProcessName {
     static String of(long process) {
         Optional<ProcessHandle.Info> info = ProcessHandle.of(process).map(ProcessHandle::info);
         String name = info.flatMap(ProcessHandle.Info::command)
-                .map(command -> command.substring(command.lastIndexOf('/') + 1))
+                .map(command -> new File(command).getName())
                 .orElse("");
         if (name.equals("java")) {
             String[] arguments = info.flatMap(ProcessHandle.Info::arguments).orElse(new String[0]);

@@ -1,22 +1,15 @@
 package io.kvorum.server.directory;
 
-import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.ComponentException;
-import java.io.File;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -29,8 +22,7 @@ import java.util.stream.Stream;
  *
  * @param elsewhere the directories of the log and the storage that are not below {@code member}
  */
-record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere) {
-
+record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere, InstantSource clock) {
     private static final String PREFIX = "damaged-";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -49,58 +41,47 @@ record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere) {
     }
 
     private String beginMove() throws IOException {
-        String name = PREFIX + TIME.format(Instant.now());
-        OwnerOnly.replace(places.moving(), name.getBytes(StandardCharsets.UTF_8));
+        String name = PREFIX + TIME.format(clock.instant());
+        places.update(places.moving(), name);
         return name;
     }
 
     /** The lock on the data directory does not cover a {@code --wal-dir} that another member uses by mistake. */
-    private static void requireUnlocked(Path lock) throws IOException {
-        if (!Files.isRegularFile(lock)) {
-            return;
+    private void requireUnlocked(Path lock) throws IOException {
+        try {
+            DirectoryLock.take(places.volume(), root, lock, true).close();
+        } catch (DirectoryInUseException | OverlappingFileLockException used) {
+            throw new ComponentException(
+                    lock.getParent() + " is in use by another member; choose another directory with --wal-dir");
         }
-        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
-            if (channel.tryLock() == null) {
-                throw inUse(lock);
-            }
-        } catch (OverlappingFileLockException inThisProcess) {
-            throw inUse(lock);
-        }
-    }
-
-    private static ComponentException inUse(Path lock) {
-        return new ComponentException(
-                lock.getParent() + " is in use by another member; choose another directory with --wal-dir");
     }
 
     /** Requires the marker file. */
     Path finish() throws IOException {
-        String recorded = MemberPlaces.textOf(places.moving()).orElseThrow();
+        String recorded = places.textOf(places.moving()).orElseThrow();
         // If the marker is damaged, the rest of the data goes to a second directory.
         String name = recorded.matches(PREFIX + "[0-9TZ.]+") ? recorded : beginMove();
         Path target = root.resolve(name);
         Path member = target.resolve("member");
-        OwnerOnly.createDirectories(member);
-        OwnerOnly.syncDirectory(target);
-        OwnerOnly.syncDirectory(root);
+        Volumes.createDirectoryDurably(places.volume(), member);
         // Moved before the identity file, which the next start needs to find all of these directories.
         for (Path directory : elsewhere) {
             hide(dataIn(directory), directory, name);
         }
         for (Path entry : dataIn(places.member())) {
             if (Files.isSymbolicLink(entry) || !tryRename(entry, member)) {
-                boolean directory = Files.isDirectory(entry);
+                boolean directory = places.volume().isDirectory(entry);
                 hide(directory ? dataIn(entry) : List.of(entry), directory ? entry : places.member(), name);
             }
         }
-        OwnerOnly.syncDirectory(member);
-        OwnerOnly.syncDirectory(places.member());
-        Files.delete(places.moving());
-        OwnerOnly.syncDirectory(places.member());
+        places.volume().syncDirectory(member);
+        places.volume().syncDirectory(places.member());
+        places.volume().delete(places.moving());
+        places.volume().syncDirectory(places.member());
         return target;
     }
 
-    private static boolean tryRename(Path entry, Path directory) throws IOException {
+    private boolean tryRename(Path entry, Path directory) throws IOException {
         try {
             rename(entry, directory);
             return true;
@@ -109,39 +90,37 @@ record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere) {
         }
     }
 
-    private static void hide(List<Path> entries, Path directory, String name) throws IOException {
+    private void hide(List<Path> entries, Path directory, String name) throws IOException {
         if (entries.isEmpty()) {
             return;
         }
         Path target = directory.resolve("." + name);
-        OwnerOnly.createDirectories(target);
+        Volumes.createDirectoryDurably(places.volume(), target);
         for (Path entry : entries) {
             rename(entry, target);
         }
-        OwnerOnly.syncDirectory(target);
-        OwnerOnly.syncDirectory(directory);
+        places.volume().syncDirectory(target);
+        places.volume().syncDirectory(directory);
     }
 
-    private static void rename(Path entry, Path directory) throws IOException {
-        Files.move(entry, directory.resolve(entry.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    private void rename(Path entry, Path directory) throws IOException {
+        places.volume().rename(entry, directory.resolve(entry.getFileName()));
     }
 
     /** {@code --wal-dir} may be the data directory itself, or contain it. */
     List<Path> dataIn(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!places.volume().isDirectory(directory)) {
             return List.of();
         }
         Path member = places.member().toAbsolutePath().normalize();
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(entry -> isData(entry.getFileName().toString())
-                            && !member.startsWith(entry.toAbsolutePath().normalize()))
-                    .sorted()
-                    .toList();
-        }
+        return places.entriesOf(directory).stream()
+                .filter(entry -> isData(entry.getFileName().toString())
+                        && !member.startsWith(entry.toAbsolutePath().normalize()))
+                .toList();
     }
 
     private static boolean isData(String name) {
-        return !NOT_DATA.contains(name) && !name.startsWith(PREFIX) && !MemberPlaces.isOfTheVolume(name);
+        return !NOT_DATA.contains(name) && !name.startsWith(PREFIX);
     }
 
     /** The size of everything that was moved aside. */
@@ -151,30 +130,25 @@ record Quarantine(Path root, MemberPlaces places, List<Path> elsewhere) {
                 .flatMap(directories -> directories)
                 .map(directory -> directory.toAbsolutePath().normalize())
                 .distinct()
-                .flatMap(directory -> entriesOf(directory.toFile()))
-                .filter(entry ->
-                        entry.getName().startsWith(PREFIX) || entry.getName().startsWith("." + PREFIX))
-                .mapToLong(Quarantine::sizeOf)
+                .flatMap(this::setAsideIn)
+                .mapToLong(places::sizeOf)
                 .sum();
     }
 
-    /** Unlike {@link Files#walk}, this tolerates files that an operator deletes meanwhile. */
-    private static long sizeOf(File file) {
-        return Files.isDirectory(file.toPath(), LinkOption.NOFOLLOW_LINKS)
-                ? entriesOf(file).mapToLong(Quarantine::sizeOf).sum()
-                : file.length();
-    }
-
-    private static Stream<File> entriesOf(File directory) {
-        return Stream.ofNullable(directory.listFiles()).flatMap(Arrays::stream);
+    private Stream<Path> setAsideIn(Path directory) {
+        try {
+            return places.volume().list(directory).stream()
+                    .filter(name -> name.startsWith(PREFIX) || name.startsWith("." + PREFIX))
+                    .map(directory::resolve);
+        } catch (IOException unreadable) {
+            return Stream.empty();
+        }
     }
 
     /** @throws ComponentException if the disk cannot hold a new copy of this storage beside the old one */
     void requireSpaceForCopy(Path storage) throws IOException {
-        long needed = dataIn(storage).stream()
-                .mapToLong(entry -> sizeOf(entry.toFile()))
-                .sum();
-        long free = needed == 0 ? 0 : DiskSpace.usableBytes(storage);
+        long needed = dataIn(storage).stream().mapToLong(places::sizeOf).sum();
+        long free = needed == 0 ? 0 : places.volume().usableBytes(storage);
         if (free < needed) {
             throw new ComponentException("cannot rejoin: the damaged data in " + root
                     + " is kept, and a new copy needs "

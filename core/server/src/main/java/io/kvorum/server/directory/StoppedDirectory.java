@@ -17,14 +17,14 @@ public final class StoppedDirectory implements AutoCloseable {
     private final MemberPlaces places;
     private final FormerLayout former;
     private final NodeIdentity identity;
-    private final Optional<DirectoryLock> lock;
+    private final DirectoryLock lock;
 
     private StoppedDirectory(
             Path directory,
             Optional<Path> walDirectory,
             FormerLayout former,
             NodeIdentity identity,
-            Optional<DirectoryLock> lock) {
+            DirectoryLock lock) {
         this.directory = directory;
         this.walDirectory = walDirectory;
         this.places = MemberPlaces.in(directory);
@@ -64,13 +64,11 @@ public final class StoppedDirectory implements AutoCloseable {
         } catch (ComponentException noIdentity) {
             MemberPlaces places = MemberPlaces.in(directory);
             try {
-                boolean hasLog = MemberPlaces.holdsFiles(walDirectory.orElse(places.of("wal")));
-                if (EtcdTraces.areIn(places.member()) || !hasLog && !holdsRows(directory, places)) {
+                boolean hasLog = places.holdsFiles(walDirectory.orElse(places.of("wal")));
+                if (EtcdTraces.areIn(places) || !hasLog && !holdsRows(directory, places)) {
                     throw noIdentity;
                 }
-                Optional<DirectoryLock> lock = Files.exists(places.lock())
-                        ? Optional.of(DirectoryLock.share(directory, places.lock()))
-                        : Optional.empty();
+                DirectoryLock lock = DirectoryLock.take(places.volume(), directory, places.lock(), true);
                 FormerLayout former = new FormerLayout(directory, places, part -> false);
                 former.findLost();
                 return new StoppedDirectory(directory, walDirectory, former, unknown, lock);
@@ -81,7 +79,8 @@ public final class StoppedDirectory implements AutoCloseable {
     }
 
     private static boolean holdsRows(Path directory, MemberPlaces places) throws IOException {
-        return FormerLayout.hasLostIdentity(directory) || MemberPlaces.holdsFiles(places.of("storage"));
+        return new FormerLayout(directory, places, part -> false).hasLostIdentity()
+                || places.holdsFiles(places.of("storage"));
     }
 
     private static StoppedDirectory find(Path directory, Optional<Path> walDirectory, boolean writes)
@@ -95,26 +94,23 @@ public final class StoppedDirectory implements AutoCloseable {
         MemberPlaces places = MemberPlaces.in(directory);
         requireReadable(directory);
         requireReadable(places.member());
-        Optional<NodeIdentity> atTop = FormerLayout.identityAt(directory);
+        FormerLayout former = new FormerLayout(directory, places, part -> false);
+        Optional<NodeIdentity> atTop = former.identity(false);
         if (atTop.isEmpty() && !Files.exists(places.identity())) {
             throw missingIdentityError(directory, places);
         }
         Path lockFile = atTop.isPresent() ? directory.resolve(MemberPlaces.LOCK) : places.lock();
-        // A copied directory may lack the lock file.
-        Optional<DirectoryLock> lock = writes
-                ? Optional.of(DirectoryLock.take(directory, lockFile))
-                : Files.exists(lockFile) ? Optional.of(DirectoryLock.share(directory, lockFile)) : Optional.empty();
+        DirectoryLock lock = DirectoryLock.take(places.volume(), directory, lockFile, !writes);
         try {
             NodeIdentity identity = Files.exists(places.identity())
                     ? NodeIdentity.decode(
-                            MemberPlaces.textOf(places.identity()).orElseThrow(),
+                            places.textOf(places.identity()).orElseThrow(),
                             places.identity().toString())
                     : atTop.orElseThrow();
-            FormerLayout former = new FormerLayout(directory, places, part -> false);
             former.steps(atTop); // Not run: planning the steps locates the entries.
             return new StoppedDirectory(directory, walDirectory, former, identity, lock);
         } catch (IOException | RuntimeException failure) {
-            lock.ifPresent(DirectoryLock::close);
+            lock.close();
             throw failure;
         }
     }
@@ -127,7 +123,7 @@ public final class StoppedDirectory implements AutoCloseable {
     }
 
     private static ComponentException missingIdentityError(Path directory, MemberPlaces places) throws IOException {
-        if (EtcdTraces.areIn(places.member())) {
+        if (EtcdTraces.areIn(places)) {
             return new ComponentException(directory + " is a data directory of etcd");
         }
         return new ComponentException(
@@ -164,6 +160,6 @@ public final class StoppedDirectory implements AutoCloseable {
     /** Releases the lock. Idempotent. */
     @Override
     public void close() {
-        lock.ifPresent(DirectoryLock::close);
+        lock.close();
     }
 }

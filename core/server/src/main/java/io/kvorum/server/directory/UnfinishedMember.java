@@ -1,11 +1,12 @@
 package io.kvorum.server.directory;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,10 +92,8 @@ public final class UnfinishedMember implements AutoCloseable {
 
     /** The entries of a directory, except the volume's own files. */
     private static List<Path> entriesOf(Path directory) {
-        try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-            return entries.filter(entry ->
-                            !MemberPlaces.isOfTheVolume(entry.getFileName().toString()))
-                    .toList();
+        try {
+            return Files.isDirectory(directory) ? MemberPlaces.in(directory).entriesOf(directory) : List.of();
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot list the files in " + directory, failure);
         }
@@ -104,9 +103,9 @@ public final class UnfinishedMember implements AutoCloseable {
         List<Path> written = new ArrayList<>(absentBefore);
         emptyBefore.forEach(directory -> written.addAll(entriesOf(directory)));
         for (Path path : written) {
-            try (Stream<Path> all = Files.exists(path) ? Files.walk(path) : Stream.empty()) {
-                for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(each);
+            try {
+                if (Files.exists(path)) {
+                    Volumes.deleteRecursively(Volume.local(), path);
                 }
             } catch (IOException failure) {
                 throw new UncheckedIOException("cannot remove the partial output in " + path, failure);

@@ -16,8 +16,10 @@ import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
         Part part = configuration.parts().consensus();
         Contexts.ForConsensus context = new Contexts.ForConsensus(
                 runtime,
+                directory.volume(),
                 birth.identity().memberId(),
                 birth.identity().clusterId(),
                 birth.bootstrap(),
@@ -56,7 +59,9 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
 
     private WalOpener opener(Part part, StorageBackend storage) {
         long recordBytes = RequestSizes.recordBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES));
-        Contexts.ForWal context = new Contexts.ForWal(runtime, directory.of("wal"), recordBytes);
+        Path files = directory.of("wal");
+        Contexts.ForWal context =
+                new Contexts.ForWal(runtime, Volumes.pinned(directory.volume(), files), files, recordBytes);
         configuration.effective().stream()
                 .filter(setting -> setting.origin().source() == Origin.Source.INSTEAD_OF_DEFAULT)
                 .forEach(setting -> LOG.info(

@@ -13,6 +13,7 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageContext;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalOpener;
 import java.nio.file.Path;
@@ -24,13 +25,15 @@ import java.util.function.Supplier;
 public final class Contexts {
     private Contexts() {}
 
-    record ForWal(NodeRuntime runtime, Path directory, long recordBytesRequired) implements WalContext {}
+    record ForWal(NodeRuntime runtime, Volume volume, Path directory, long recordBytesRequired) implements WalContext {}
 
-    public record ForStorage(NodeRuntime runtime, Path directory, List<Keyspace> keyspaces, long valueBytesRequired)
+    public record ForStorage(
+            NodeRuntime runtime, Volume volume, Path directory, List<Keyspace> keyspaces, long valueBytesRequired)
             implements StorageContext {}
 
     record ForConsensus(
             NodeRuntime runtime,
+            Volume volume,
             MemberId memberId,
             long clusterId,
             Bootstrap bootstrap,

@@ -1,11 +1,11 @@
 package io.kvorum.server.member;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** A temporary copy of a directory, for a plug-in that modifies the files it opens. */
@@ -37,11 +37,8 @@ record CopiedDirectory(Path path) implements AutoCloseable {
 
     @Override
     public void close() {
-        try (Stream<Path> all = Files.walk(path)) {
-            List<Path> deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-            for (Path each : deepestFirst) {
-                Files.deleteIfExists(each);
-            }
+        try {
+            Volumes.deleteRecursively(Volume.local(), path);
         } catch (IOException left) {
             throw new ComponentException("cannot delete the copy in " + path, left);
         }

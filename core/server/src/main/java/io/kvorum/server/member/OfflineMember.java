@@ -15,6 +15,8 @@ import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.spi.wal.WalFactory;
@@ -98,6 +100,7 @@ public final class OfflineMember implements StoppedMember {
     private Contexts.ForStorage contextIn(Path place) {
         return new Contexts.ForStorage(
                 runtime,
+                volumeOf(place),
                 place,
                 ReplicatedState.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
@@ -144,7 +147,7 @@ public final class OfflineMember implements StoppedMember {
     private WalOpener opener(Part part, Path place) {
         long recordBytes = RequestSizes.recordBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES));
         return ((WalFactory) part.factory())
-                .create(configuration.of(part), new Contexts.ForWal(runtime, place, recordBytes));
+                .create(configuration.of(part), new Contexts.ForWal(runtime, volumeOf(place), place, recordBytes));
     }
 
     /** Opens a plug-in's data in place, or from a copy if the plug-in cannot read it without modifying it. */
@@ -154,6 +157,13 @@ public final class OfflineMember implements StoppedMember {
         } catch (RuntimeException failure) {
             throw Contexts.asComponentException("cannot read the member's data", failure, configuration);
         }
+    }
+
+    /** A tool that only reads may still change its temporary copies. */
+    private Volume volumeOf(Path place) {
+        boolean original = place.equals(storageDirectory()) || place.equals(directory.of("wal"));
+        Volume volume = Volumes.pinned(Volume.local(), place);
+        return original && access == Access.READ ? Volumes.readOnly(volume) : volume;
     }
 
     /** Makes a temporary copy, which {@link #close} deletes. */

@@ -3,8 +3,10 @@ package io.kvorum.server.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.formats.DirectoryKeys;
+import io.kvorum.formats.FileMode;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,7 @@ class IndexFileTest {
     @Test
     void aDraftCountsOnceItIsCommitted() throws IOException {
         Path path = directory.resolve("index");
-        IndexFile file = new IndexFile(path, 0, DirectoryKeys.NONE);
+        IndexFile file = new IndexFile(path, 0, Volume.local());
         append(file, 1);
         append(file, 2);
         assertThat(file.size()).isZero();
@@ -26,14 +28,16 @@ class IndexFileTest {
         append(file, 3);
         file.deleteDraft();
 
-        assertThat(path).hasBinaryContent(new byte[] {1, 2});
-        assertThat(OwnerOnly.modeOf(path)).isEqualTo("rw-------");
+        try (InputStream content = file.read()) {
+            assertThat(content).hasBinaryContent(new byte[] {1, 2});
+        }
+        assertThat(FileMode.of(path)).isEqualTo("rw-------");
         assertThat(directory).isDirectoryNotContaining("glob:**.draft");
     }
 
     @Test
     void theLastSpaceOfTheDiskIsLeftToOthers() {
-        IndexFile file = new IndexFile(directory.resolve("index"), Long.MAX_VALUE, DirectoryKeys.NONE);
+        IndexFile file = new IndexFile(directory.resolve("index"), Long.MAX_VALUE, Volume.local());
 
         assertThatThrownBy(() -> append(file, 1))
                 .isInstanceOf(IOException.class)

@@ -191,7 +191,7 @@ public final class ReplicatedState {
             cluster.applyMembership(change.membership(), turn.batch());
             observer.membershipChanged(change.context());
         }
-        applied = new AppliedRow(entry.index(), entry.term(), wall);
+        applied = new AppliedRow(entry.index(), Math.max(applied.term(), entry.term()), wall);
         observer.applied(entry, turn);
     }
 
@@ -204,8 +204,14 @@ public final class ReplicatedState {
         turn.askedAt(command.wallMilliseconds());
         turn.calledBy(command.caller());
         // Skips a command whose leader was deposed before the command entered the log (CON-10).
-        if (command.decidedTerm() == 0 || command.decidedTerm() == entry.term()) {
+        if (command.decidedTerm() == 0 || command.decidedTerm() == Math.max(applied.term(), entry.term())) {
             execute(handlers.of(command), command, entry, observer);
+        } else if (entry.term() < applied.term()) {
+            LOGGER.warn(
+                    "log entry {} has no effect: the leader of term {} decided it, but it follows an entry of term {}",
+                    entry.index(),
+                    command.decidedTerm(),
+                    applied.term());
         }
         return command.wallMilliseconds();
     }

@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.answer.PutAnswer;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.storage.StorageBackend;
@@ -87,5 +89,29 @@ class ReplicatedStateTest {
     private static <Q extends MessageLite> CommittedEntry entry(long index, Operation<Q, ?> operation, Q request) {
         return new CommittedEntry.Command(
                 index, 1, Command.encode(Caller.ANONYMOUS, operation, index, 1, 0, 0, request));
+    }
+
+    /** Paxos may deliver a deposed leader's entries after those of a successor, which has renewed the lease since. */
+    @Test
+    void aLeaseExpiryThatFollowsALaterTermIsIgnored() {
+        LeaseGrantRequest grant =
+                LeaseGrantRequest.newBuilder().setID(7).setTTL(5).build();
+        PutRequest leased = request("lock", "").toBuilder().setLease(7).build();
+        ReplicatedState.open(storage)
+                .apply(List.of(
+                        entry(1, Operations.LEASE_GRANT, grant),
+                        new CommittedEntry.Blank(2, 2),
+                        entry(3, Operations.PUT, leased)));
+        ReplicatedState restarted = ReplicatedState.open(storage);
+
+        assertThat(restarted.apply(List.of(expiry(4, 1))).changes()).isEmpty();
+        assertThat(restarted.applied().term()).isEqualTo(2);
+        assertThat(restarted.apply(List.of(expiry(5, 2))).changes()).hasSize(1);
+    }
+
+    private static CommittedEntry expiry(long index, long term) {
+        LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(7).build();
+        return new CommittedEntry.Command(
+                index, term, Command.encode(Caller.ANONYMOUS, Operations.LEASE_REVOKE, index, 1, 0, term, revoke));
     }
 }

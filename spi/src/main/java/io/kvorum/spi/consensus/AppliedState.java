@@ -4,7 +4,7 @@ package io.kvorum.spi.consensus;
  * How far a machine has applied.
  *
  * @param index 0 in a fresh machine
- * @param term term of the entry at {@code index}; 0 in a fresh machine
+ * @param term the highest term up to {@code index}, which is that entry's unless terms decrease; 0 in a fresh machine
  * @param membership members as of {@code index}; empty in a fresh machine
  */
 public record AppliedState(long index, long term, Membership membership) {
@@ -15,7 +15,7 @@ public record AppliedState(long index, long term, Membership membership) {
     public AppliedState after(CommittedEntry entry) {
         return new AppliedState(
                 entry.index(),
-                entry.term(),
+                Math.max(term, entry.term()),
                 entry instanceof CommittedEntry.MembershipChanged changed ? changed.membership() : membership);
     }
 }

@@ -7,7 +7,10 @@ public sealed interface CommittedEntry {
     /** Place in the sequence, from 1 on, without gap. */
     long index();
 
-    /** The term in which a leader appended it (CON-10). */
+    /**
+     * The term in which a leader appended it (CON-10). It may be lower than an earlier entry's; the machine then ignores what only a leader
+     * may decide, such as a lease expiry. For that to protect leases, deliver an entry of each term before {@code onLeading}.
+     */
     long term();
 
     /**

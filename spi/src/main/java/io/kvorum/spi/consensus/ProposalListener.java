@@ -12,7 +12,8 @@ public interface ProposalListener extends Consumer<ProposalFailure> {
     /**
      * Guarantees that the command can only become an entry of this term, and that no such entry follows an entry of a later term. If the
      * server applies an entry of a later term without having seen the command, it proposes the command again. Call it at most once, on any
-     * thread, and before delivering a later term's entry or a snapshot that may contain the command.
+     * thread, and before delivering a later term's entry or a snapshot that may contain the command. A member that has proposed a command again
+     * stops if it is then given a command of an earlier term.
      */
     void onTerm(long term);
 }

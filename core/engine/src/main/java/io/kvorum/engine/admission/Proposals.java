@@ -14,6 +14,7 @@ import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.ReadOnly;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
@@ -28,6 +29,7 @@ import io.kvorum.state.command.Operations;
 import io.kvorum.state.txn.WriteCost;
 import io.kvorum.state.v2.KeysV2Part;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -76,6 +78,8 @@ public final class Proposals implements Component {
 
     /** Apply lane. */
     private long appliedTerm;
+    /** The latest term whose first entry caused a command to be proposed again. */
+    private long retryTerm;
 
     /**
      * Makes a path that takes nothing yet.
@@ -244,8 +248,22 @@ public final class Proposals implements Component {
             for (Pending<?, ?> pending : table.waiting()) {
                 Attempt attempt = pending.attempt();
                 if (attempt != null && attempt.endIfBefore(term) && isAwaited(pending.context())) {
+                    retryTerm = term;
                     hand(pending);
                 }
+            }
+        }
+    }
+
+    /** Stops the member before it applies what may be the original of a command that it has proposed again. Apply lane. */
+    public void requireNoLateCommand(List<CommittedEntry> entries) {
+        for (CommittedEntry entry : entries) {
+            if (entry.term() < retryTerm && entry instanceof CommittedEntry.Command) {
+                String reason = "the consensus plug-in delivered entry " + entry.index() + " of term " + entry.term()
+                        + " after an entry of term " + retryTerm + ", so a request could be applied twice;"
+                        + " a plug-in whose terms can decrease must not call ProposalListener.onTerm";
+                runtime.halt(reason, null);
+                throw new IllegalStateException(reason);
             }
         }
     }

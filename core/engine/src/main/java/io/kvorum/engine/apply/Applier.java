@@ -202,6 +202,7 @@ public final class Applier implements ReplicatedStateMachine {
 
     /** Applies one batch, and returns how many of the entries it covered. */
     private int applyAtOnce(List<CommittedEntry> entries) {
+        proposals.requireNoLateCommand(entries);
         long before = state.publishedIndex();
         long begun = meters.begin();
         Turn turn = execute(entries);

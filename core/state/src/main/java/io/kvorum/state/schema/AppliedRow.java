@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * How far the state in the backend has come; written in the same batch as what was applied, so that the two never differ.
  *
  * @param index of the last applied entry
- * @param term of that entry
+ * @param term the highest of all applied entries
  * @param wallMilliseconds latest wall time of any command; it never goes back
  */
 public record AppliedRow(long index, long term, long wallMilliseconds) {

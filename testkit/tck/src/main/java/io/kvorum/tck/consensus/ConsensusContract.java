@@ -51,7 +51,7 @@ public abstract class ConsensusContract extends SingleVoterContract {
 
     @Test
     void required_con3_whatWasAppliedSurvivesACrashAtAnyDurableStep() {
-        assumeTrue(usesLog(madeFactory()), "the algorithm uses no log");
+        assumeTrue(usesLog(madeFactory()), "not applicable: the algorithm uses no log");
         long steps = runAndCrashAt(Long.MAX_VALUE, true);
         // Every step of a short life, before and after it
         long stride = Math.max(1, steps / 60);
@@ -98,7 +98,7 @@ public abstract class ConsensusContract extends SingleVoterContract {
 
     @Test
     void required_con12_whatIsDurableBeforeTheFirstPromiseIsEnoughForARestart() {
-        assumeTrue(usesLog(madeFactory()), "the algorithm uses no log");
+        assumeTrue(usesLog(madeFactory()), "not applicable: the algorithm uses no log");
         SimulatedMember member = newMember(seed());
         member.onPromise(() -> {
             member.crash(CrashLoss.ALL_UNSYNCED);

@@ -189,7 +189,7 @@ public abstract class FixedMembershipContract {
 
     @Test
     void required_leaderStatus_aQuorumCountsFromWhenItWasAsked() {
-        assumeTrue(needsMajority(), "the algorithm does not use quorums");
+        assumeTrue(needsMajority(), "not applicable: the algorithm does not use quorums");
         cluster.found(3);
         ClusterMember old = cluster.awaitLeader();
         cluster.runFor(Duration.ofSeconds(2));
@@ -248,7 +248,7 @@ public abstract class FixedMembershipContract {
 
     @Test
     void required_con12_nobodyReliesOnAMemberThatHasNotSaidSo() {
-        assumeTrue(needsMajority(), "the algorithm does not rely on a majority");
+        assumeTrue(needsMajority(), "not applicable: the algorithm does not rely on a majority");
         Bootstrap founding = cluster.prepare(3);
         List<ClusterMember> others = cluster.members().subList(1, 3);
         for (ClusterMember other : others) {

@@ -201,7 +201,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con3_aFailedSyncStopsTheNodeAndNothingIsApplied() {
-        assumeTrue(usesLog(factory), "the algorithm uses no log");
+        assumeTrue(usesLog(factory), "not applicable: the algorithm uses no log");
         // Whether an entry can slip through depends on which lane goes first
         for (int world = 0; world < 20; world++) {
             member = newMember(factory, config(factory), world);
@@ -260,7 +260,7 @@ abstract class SingleVoterContract {
 
     @Test
     void required_con4_lackOfSpaceRefusesClientsAndEnds() {
-        assumeTrue(usesLog(factory), "the algorithm uses no log");
+        assumeTrue(usesLog(factory), "not applicable: the algorithm uses no log");
         member.startNew();
         member.applyCommands("before", 5, 10);
         member.disk().setCapacity(member.disk().used() + 100_000);

@@ -44,6 +44,7 @@
     <module>core/server</module>
     <module>core/memory</module>
     <module>core/formats</module>
+    <module>core/replication</module>
     <module>core/isolation</module>
     <module>core/tls</module>
     <module>core/transport-netty</module>
@@ -289,6 +290,11 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-replication</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -1247,6 +1253,7 @@
                     <include>io.kvorum.state.*</include>
                     <include>io.kvorum.engine.*</include>
                     <include>io.kvorum.raft.*</include>
+                    <include>io.kvorum.replication.*</include>
                   </includes>
                 </configuration>
               </execution>

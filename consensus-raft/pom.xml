@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kvorum-consensus-raft</artifactId>
   <name>Kvorum Raft</name>
-  <description>Consensus by Raft: a pure core that decides, and a driver that acts.</description>
+  <description>Consensus by Raft: a pure core that decides, run by the replication library.</description>
 
   <properties>
     <kvorum.module.name>io.kvorum.raft</kvorum.module.name>
@@ -23,12 +23,8 @@
       <artifactId>kvorum-spi</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-replication</artifactId>
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
-      <artifactId>kvorum-consensus-raft</artifactId>
+      <artifactId>kvorum-replication</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

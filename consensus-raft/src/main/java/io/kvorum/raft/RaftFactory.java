@@ -1,9 +1,10 @@
 package io.kvorum.raft;
 
-import io.kvorum.raft.driver.RaftConsensus;
-import io.kvorum.raft.driver.RaftSettings;
-import io.kvorum.raft.driver.codec.MessageCodec;
-import io.kvorum.raft.driver.log.RecordedEntries;
+import io.kvorum.raft.core.CoreSettings;
+import io.kvorum.raft.core.RaftCore;
+import io.kvorum.replication.driver.DriverSettings;
+import io.kvorum.replication.driver.ProtocolDriver;
+import io.kvorum.replication.driver.log.RecordedEntries;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
@@ -20,6 +21,16 @@ import java.util.function.Consumer;
 
 /** Makes Raft members. */
 public final class RaftFactory implements ConsensusFactory {
+    private static final ConfigKey<Boolean> PRE_VOTE = ConfigKey.bool(
+                    "pre-vote",
+                    true,
+                    "Runs a pre-vote before each election, so that a member that was partitioned"
+                            + " does not disrupt the cluster.")
+            .withPlainName();
+    private static final ConfigKey<Boolean> TICK_ADVANCE = ConfigKey.bool(
+                    "initial-election-tick-advance", true, "Shortens the first election timeout after startup.")
+            .withPlainName();
+
     @Override
     public String name() {
         return "raft";
@@ -27,7 +38,7 @@ public final class RaftFactory implements ConsensusFactory {
 
     @Override
     public List<ConfigKey<?>> configKeys() {
-        return RaftSettings.KEYS;
+        return DriverSettings.keysWith(PRE_VOTE, TICK_ADVANCE);
     }
 
     @Override
@@ -42,12 +53,22 @@ public final class RaftFactory implements ConsensusFactory {
 
     @Override
     public Consensus create(Config config, ConsensusContext context) {
-        return new RaftConsensus(RaftSettings.of(config), context);
+        return new ProtocolDriver(
+                name(),
+                config,
+                context,
+                new RaftCodec(),
+                startup -> new RaftCore(
+                        new CoreSettings(startup.limits(), config.get(PRE_VOTE), config.get(TICK_ADVANCE)),
+                        startup.self(),
+                        startup.incarnation(),
+                        startup.random(),
+                        startup.recovered()));
     }
 
     @Override
     public Optional<String> describeMessage(String channel, Bytes message) {
-        return Optional.of(MessageCodec.decode(message).toString());
+        return Optional.of(RaftCodec.parse(message).toString());
     }
 
     @Override

@@ -116,6 +116,15 @@ final class ArchitectureTest {
                     "io.kvorum.spi..");
 
     @ArchTest
+    static final ArchRule theReplicationLibraryDependsOnlyOnTheSpi = classes()
+            .that()
+            .resideInAPackage("io.kvorum.replication..")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..", "org.jspecify.annotations", "org.slf4j", "io.kvorum.spi..", "io.kvorum.replication..");
+
+    @ArchTest
     static final ArchRule guiceStaysInTheCompositionRoot = noClasses()
             .that()
             .resideOutsideOfPackage("io.kvorum.server.wiring..")
@@ -285,7 +294,12 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule theCoreTakesTheWorldFromItsRuntime = noClasses()
             .that()
-            .resideInAnyPackage("io.kvorum.state..", "io.kvorum.engine..", "io.kvorum.raft..", "io.kvorum.memory..")
+            .resideInAnyPackage(
+                    "io.kvorum.state..",
+                    "io.kvorum.engine..",
+                    "io.kvorum.raft..",
+                    "io.kvorum.replication..",
+                    "io.kvorum.memory..")
             .should()
             .callMethod(System.class, "nanoTime")
             .orShould()
@@ -342,6 +356,7 @@ final class ArchitectureTest {
     static final ArchRule packagesInsideOfPartsHaveNoCycles = CompositeArchRule.of(noCycles("io.kvorum.storage.(**)"))
             .and(noCycles("io.kvorum.wal.(**)"))
             .and(noCycles("io.kvorum.raft.(**)"))
+            .and(noCycles("io.kvorum.replication.(**)"))
             .and(noCycles("io.kvorum.transport.(**)"))
             .and(noCycles("io.kvorum.state.(**)"))
             .and(noCycles("io.kvorum.engine.(**)"))

@@ -5,7 +5,7 @@ import static io.kvorum.races.Interleavings.concurrently;
 import static io.kvorum.races.Interleavings.expect;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.raft.driver.mail.Mailbox;
+import io.kvorum.replication.driver.mail.Mailbox;
 import io.kvorum.spi.runtime.MemoryBudget;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

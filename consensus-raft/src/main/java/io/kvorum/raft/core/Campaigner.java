@@ -1,7 +1,7 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.outcome.ProposalOutcome;
 import io.kvorum.raft.quorum.ElectionResult;
+import io.kvorum.replication.outcome.ProposalOutcome;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;

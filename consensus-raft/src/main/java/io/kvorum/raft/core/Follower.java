@@ -1,29 +1,22 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.RaftLog;
-import io.kvorum.raft.core.log.TermRuns;
-import io.kvorum.raft.core.message.ForwardedCommand;
-import io.kvorum.raft.core.message.ImplausibleMessageException;
 import io.kvorum.raft.core.message.Message;
-import io.kvorum.raft.core.outcome.ProposalOutcome;
-import io.kvorum.raft.core.outcome.RefusedForward;
+import io.kvorum.replication.log.ReplicaLog;
+import io.kvorum.replication.log.TermRuns;
+import io.kvorum.replication.message.ImplausibleMessageException;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.ProposalOutcome;
+import io.kvorum.replication.protocol.Forwarder;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
-import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** Follows a leader, or waits for one. */
 final class Follower extends Role {
     private final ElectionTimer timer;
-    private final TreeSet<Long> openReads = new TreeSet<>();
-    private List<ForwardedCommand> forwards = new ArrayList<>();
-    private long firstForward;
-    private long forwardBytes;
+    private final Forwarder forwarder;
 
     /** The index up to which the last entries were accepted. */
     private long accepted;
@@ -31,6 +24,7 @@ final class Follower extends Role {
     Follower(MemberState member, Transitions transitions) {
         super(member, transitions);
         this.timer = new ElectionTimer(member);
+        this.forwarder = new Forwarder(member);
     }
 
     /** At the start of a process: whoever led before was silent for a while already. */
@@ -58,8 +52,7 @@ final class Follower extends Role {
                 return;
             }
         }
-        // Requests and answers may be lost; repeating a request only makes its answer younger.
-        member.leader().ifPresent(leader -> openReads.forEach(id -> askForIndex(leader, id)));
+        forwarder.tick();
     }
 
     /** A wrong hint causes no election, because followers that still hear the leader ignore the pre-vote. */
@@ -71,7 +64,7 @@ final class Follower extends Role {
 
     /** What a member that takes over a snapshot has is about to be replaced, so it does not offer that to others. */
     private boolean mayCampaign() {
-        return member.mayCampaign() && member.installation().isEmpty();
+        return member.mayCampaign() && !member.isInstalling();
     }
 
     /** The leader talks to it no more, and the others go on. */
@@ -90,73 +83,28 @@ final class Follower extends Role {
     }
 
     @Override
-    ProposalOutcome propose(Bytes command, ProposalKind kind) {
-        // Before something of this life is durable, its incarnation could be given again.
-        if (!member.isLed() || !member.log().pipeline().hasStored()) {
-            return new ProposalOutcome.Refused(new ProposalFailure.NotLeader(Optional.empty()));
-        }
-        if (forwardBytes > member.settings().pendingBytesMax()) {
-            return new ProposalOutcome.Refused(new ProposalFailure.Overloaded());
-        }
-        long sequence = member.takeForwardSequences(1);
-        if (forwards.isEmpty()) {
-            firstForward = sequence;
-        }
-        forwards.add(new ForwardedCommand(kind, command));
-        forwardBytes += command.length();
-        if (forwardBytes >= member.settings().appendBytesMax()) {
-            sendForwards();
-        }
-        return new ProposalOutcome.Forwarded(sequence);
+    void beforeReady() {
+        forwarder.flush();
     }
 
     @Override
-    void beforeReady() {
-        sendForwards();
-    }
-
-    private void sendForwards() {
-        if (forwards.isEmpty()) {
-            return;
-        }
-        MemberId leader = member.leader().orElseThrow();
-        member.outbox()
-                .send(
-                        leader,
-                        new Message.ForwardedProposals(member.term(), member.incarnation(), firstForward, forwards));
-        forwards = new ArrayList<>();
-        forwardBytes = 0;
+    ProposalOutcome propose(Bytes command, ProposalKind kind) {
+        return forwarder.propose(command, kind);
     }
 
     @Override
     void readIndex(long requestId) {
-        if (!member.isLed()) {
-            member.outbox().failRead(requestId);
-            return;
-        }
-        openReads.add(requestId);
-        askForIndex(member.leader().get(), requestId);
-    }
-
-    private void askForIndex(MemberId leader, long requestId) {
-        member.outbox().send(leader, new Message.ReadIndexRequest(member.term(), requestId));
+        forwarder.readIndex(requestId);
     }
 
     @Override
-    public void onReadIndexResponse(MemberId from, Message.ReadIndexResponse response) {
-        if (isLeader(from) && openReads.remove(response.requestId())) {
-            member.outbox().answerRead(response.requestId(), response.index());
-        }
+    public void onReadIndexResponse(MemberId from, PeerMessage.ReadIndexResponse response) {
+        forwarder.onReadIndexResponse(from, response);
     }
 
     @Override
     void leave() {
-        openReads.forEach(member.outbox()::failRead);
-        if (!forwards.isEmpty()) {
-            member.outbox()
-                    .refuseForward(new RefusedForward(
-                            firstForward, forwards.size(), new ProposalFailure.NotLeader(Optional.empty())));
-        }
+        forwarder.abandon();
     }
 
     @Override
@@ -174,8 +122,8 @@ final class Follower extends Role {
     @Override
     public void onAppendRequest(MemberId from, Message.AppendRequest request) {
         follow(from);
-        RaftLog log = member.log();
-        if (member.installation().isPresent() || tooMuchWaits(request)) {
+        ReplicaLog log = member.log();
+        if (member.isTooBusyFor(request)) {
             // As if the network had lost it: the leader asks again.
             return;
         }
@@ -201,21 +149,10 @@ final class Follower extends Role {
         }
     }
 
-    /**
-     * What is not applied yet is in memory. The leader sends again when it hears that the entries did not arrive. It would do so
-     * for ever if nothing here could be applied without them: a new leader commits what is old by an entry of its own.
-     */
-    private boolean tooMuchWaits(Message.AppendRequest request) {
-        RaftLog log = member.log();
-        return !request.entries().isEmpty()
-                && log.handed() < log.commit()
-                && log.pendingBytes() > 2 * member.settings().pendingBytesMax();
-    }
-
     @Override
-    public void onSnapshotOffer(MemberId from, Message.SnapshotOffer offer) {
+    public void onSnapshotOffer(MemberId from, PeerMessage.SnapshotOffer offer) {
         follow(from);
-        if (member.installation().isPresent() || member.needs(offer.meta())) {
+        if (member.isInstalling() || member.needs(offer.meta())) {
             return;
         }
         // The log has all that is in the snapshot.
@@ -225,7 +162,7 @@ final class Follower extends Role {
 
     /** The logs cannot agree where this one has a later term than the leader at the point it asked for. */
     private void reject(MemberId from, Message.AppendRequest request) {
-        RaftLog log = member.log();
+        ReplicaLog log = member.log();
         long hint =
                 log.lastIndexWithTermAtMost(Math.min(request.previousIndex(), log.lastIndex()), request.previousTerm());
         member.outbox()

@@ -1,17 +1,16 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.LogEntry;
-import io.kvorum.raft.core.log.TermRuns;
-import io.kvorum.raft.core.message.ForwardGate;
-import io.kvorum.raft.core.message.ForwardedCommand;
-import io.kvorum.raft.core.message.ForwardingRefusal;
-import io.kvorum.raft.core.message.ImplausibleMessageException;
 import io.kvorum.raft.core.message.Message;
-import io.kvorum.raft.core.outcome.ProposalOutcome;
-import io.kvorum.raft.core.outcome.StepDown;
-import io.kvorum.raft.membership.MembershipRecord;
-import io.kvorum.raft.membership.MembershipTransition;
-import io.kvorum.raft.progress.Progress;
+import io.kvorum.replication.log.LogEntry;
+import io.kvorum.replication.membership.MembershipRecord;
+import io.kvorum.replication.membership.MembershipTransition;
+import io.kvorum.replication.message.ImplausibleMessageException;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.ProposalOutcome;
+import io.kvorum.replication.outcome.StepDown;
+import io.kvorum.replication.progress.Progress;
+import io.kvorum.replication.protocol.LeaderProposals;
+import io.kvorum.replication.protocol.ReadRounds;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
@@ -27,7 +26,7 @@ final class Leader extends Role {
     private final ReadRounds reads;
     private final LackOfSpace lackOfSpace;
     private final SlowLog slowLog;
-    private final ForwardGate gate;
+    private final LeaderProposals proposals;
     private Optional<MemberId> transferTarget = Optional.empty();
     private boolean leaving;
     private int elapsed;
@@ -36,14 +35,15 @@ final class Leader extends Role {
         super(member, transitions);
         this.replication = new Replication(member);
         this.reads = new ReadRounds(member);
-        this.gate = member.beginForwardGate();
+        this.proposals =
+                new LeaderProposals(member, member.beginForwardGate(), () -> transferTarget.isPresent() || leaving);
         this.lackOfSpace = new LackOfSpace(member, replication);
         this.slowLog = new SlowLog(member, replication);
     }
 
     /** Appends the first entry of the term; committing it commits whatever earlier leaders left. */
     void begin() {
-        append(LogEntry.Kind.BLANK, Bytes.EMPTY);
+        member.append(LogEntry.Kind.BLANK, Bytes.EMPTY);
     }
 
     Replication replication() {
@@ -70,7 +70,7 @@ final class Leader extends Role {
         if (elapsed >= member.settings().electionTicks()) {
             elapsed = 0;
             transferTarget = Optional.empty();
-            if (!replication.checkMajorityActive()) {
+            if (!replication.checkQuorumActive()) {
                 stepDown(StepDown.NO_QUORUM);
                 return;
             }
@@ -85,7 +85,7 @@ final class Leader extends Role {
             member.outbox().stepDown(StepDown.SLOWER_THAN_OTHERS);
             transferLeadership(slowLog.successor());
         }
-        if (hasCommittedInTerm()) {
+        if (member.hasCommittedInTerm()) {
             member.led();
         }
         if (transferTarget.isEmpty() && !leaving) {
@@ -110,59 +110,14 @@ final class Leader extends Role {
         }
     }
 
-    /** Whether an entry of this term is committed: before that the commit index may be behind the truth. */
-    boolean hasCommittedInTerm() {
-        return member.log().termAt(member.log().commit()) == member.term();
-    }
-
     @Override
     ProposalOutcome propose(Bytes command, ProposalKind kind) {
-        ForwardingRefusal reason = refusal(kind);
-        if (reason != null) {
-            return new ProposalOutcome.Refused(reason.toFailure());
-        }
-        return new ProposalOutcome.Appended(append(LogEntry.Kind.COMMAND, command), member.term());
-    }
-
-    /** Why nothing can be appended for this kind now; null if it can. */
-    private ForwardingRefusal refusal(ProposalKind kind) {
-        if (transferTarget.isPresent() || leaving) {
-            return ForwardingRefusal.TRANSFERRING;
-        }
-        if (kind == ProposalKind.CLIENT && member.logLacksSpace()) {
-            return ForwardingRefusal.NO_SPACE;
-        }
-        // What the node itself wants may go further, but not without end.
-        long limit = member.settings().pendingBytesMax() * (kind == ProposalKind.CLIENT ? 1 : 2);
-        return member.log().pendingBytes() > limit ? ForwardingRefusal.OVERLOADED : null;
-    }
-
-    private long append(LogEntry.Kind kind, Bytes payload) {
-        long index = member.log().lastIndex() + 1;
-        member.log().append(new LogEntry(index, member.term(), kind, payload));
-        return index;
+        return proposals.propose(command, kind);
     }
 
     @Override
-    public void onForwardedProposals(MemberId from, Message.ForwardedProposals proposals) {
-        if (!gate.pass(from, proposals)) {
-            return;
-        }
-        long sequence = proposals.firstSequence();
-        for (ForwardedCommand forwarded : proposals.commands()) {
-            ForwardingRefusal reason =
-                    forwarded.acceptable() ? refusal(forwarded.kind()) : ForwardingRefusal.NO_COMMAND;
-            if (reason == null) {
-                append(LogEntry.Kind.COMMAND, forwarded.command());
-            } else {
-                member.outbox()
-                        .send(
-                                from,
-                                new Message.ProposalsRefused(
-                                        member.term(), proposals.incarnation(), sequence, 1, reason));
-            }
-            sequence++;
-        }
+    public void onForwardedProposals(MemberId from, PeerMessage.ForwardedProposals forwarded) {
+        proposals.onForwardedProposals(from, forwarded);
     }
 
     @Override
@@ -176,7 +131,7 @@ final class Leader extends Role {
         if (member.log().hasOpenMembership() || member.tellableCommit() < member.membershipIndex()) {
             return Optional.of(new ProposalFailure.Dropped("another membership change is in progress"));
         }
-        if (!hasCommittedInTerm()) {
+        if (!member.hasCommittedInTerm()) {
             return Optional.of(
                     new ProposalFailure.Dropped("the new leader has not committed an entry in its term yet"));
         }
@@ -185,7 +140,7 @@ final class Leader extends Role {
             return Optional.of(new ProposalFailure.Dropped(refusal.get()));
         }
         MembershipRecord after = new MembershipRecord(MembershipTransition.apply(member.membership(), change), context);
-        append(LogEntry.Kind.MEMBERSHIP, after.encode());
+        member.append(LogEntry.Kind.MEMBERSHIP, after.encode());
         return Optional.empty();
     }
 
@@ -215,13 +170,13 @@ final class Leader extends Role {
     }
 
     @Override
-    public void onReadIndexRequest(MemberId from, Message.ReadIndexRequest request) {
+    public void onReadIndexRequest(MemberId from, PeerMessage.ReadIndexRequest request) {
         reads.add(Optional.of(from), request.requestId());
     }
 
     @Override
     void beforeReady() {
-        if (reads.wantsRound() && hasCommittedInTerm()) {
+        if (reads.wantsRound() && member.hasCommittedInTerm()) {
             if (member.majority().isOnly(member.self())) {
                 reads.answerAll(member.log().commit());
             } else {
@@ -243,7 +198,7 @@ final class Leader extends Role {
 
     /** Only an entry of its own term may be committed by counting; the earlier ones are committed with it. */
     private void advanceCommit() {
-        long reached = replication.majorityMatch();
+        long reached = replication.quorumMatch();
         if (reached > member.log().commit() && member.log().termAt(reached) == member.term()) {
             transitions.commitTo(reached);
             member.led();
@@ -265,7 +220,7 @@ final class Leader extends Role {
         }
         advanceCommit();
         // Whose word is missing may not count any more, and nobody else may be left to give one.
-        reads.confirmed(replication.majorityRound());
+        reads.confirmed(replication.quorumRound());
     }
 
     /**
@@ -288,17 +243,7 @@ final class Leader extends Role {
 
     @Override
     public void onAppendAccepted(MemberId from, Message.AppendAccepted response) {
-        Progress progress = replication.progress(from);
-        if (progress == null) {
-            return;
-        }
-        requireInLog(response.matchIndex());
-        progress.noteActivity();
-        if (progress.state() == Progress.State.SNAPSHOT
-                && member.log().termAt(response.matchIndex()) != TermRuns.UNKNOWN) {
-            progress.endSnapshot(response.matchIndex());
-        }
-        if (progress.accepted(response.matchIndex())) {
+        if (replication.accepted(from, response.matchIndex())) {
             advanceCommit();
             continueTransfer(from);
         }
@@ -306,15 +251,9 @@ final class Leader extends Role {
 
     @Override
     public void onAppendRejected(MemberId from, Message.AppendRejected response) {
-        Progress progress = replication.progress(from);
-        if (progress == null) {
-            return;
-        }
-        requireInLog(response.rejectedIndex());
-        progress.noteActivity();
         // The follower has nothing later than hintTerm at hintIndex: skip our entries of later terms too.
         long agree = member.log().lastIndexWithTermAtMost(response.hintIndex(), response.hintTerm());
-        progress.rejected(response.rejectedIndex(), agree + 1);
+        replication.rejected(from, response.rejectedIndex(), agree + 1);
     }
 
     @Override
@@ -328,20 +267,11 @@ final class Leader extends Role {
 
     @Override
     public void onHeartbeatResponse(MemberId from, Message.HeartbeatResponse response) {
-        Progress progress = replication.progress(from);
-        if (progress == null) {
-            return;
-        }
-        if (response.round() > replication.round()) {
-            throw new ImplausibleMessageException("a response to heartbeat round " + response.round()
-                    + ", but the latest round is " + replication.round());
-        }
-        progress.noteActivity();
-        progress.noteRound(response.round());
-        replication.probe(from, progress);
-        reads.confirmed(replication.majorityRound());
-        if (leaving) {
-            leaveToHeir();
+        if (replication.heartbeatConfirmed(from, response.round())) {
+            reads.confirmed(replication.quorumRound());
+            if (leaving) {
+                leaveToHeir();
+            }
         }
     }
 
@@ -356,15 +286,8 @@ final class Leader extends Role {
     }
 
     @Override
-    public void onSnapshotOffer(MemberId from, Message.SnapshotOffer offer) {
+    public void onSnapshotOffer(MemberId from, PeerMessage.SnapshotOffer offer) {
         throw twoLeaders(from);
-    }
-
-    private void requireInLog(long index) {
-        if (index > member.log().lastIndex()) {
-            throw new ImplausibleMessageException("a response about entry " + index + ", but the log ends at "
-                    + member.log().lastIndex());
-        }
     }
 
     private ImplausibleMessageException twoLeaders(MemberId from) {

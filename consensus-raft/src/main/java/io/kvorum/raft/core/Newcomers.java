@@ -1,6 +1,6 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.message.Message;
+import io.kvorum.replication.message.PeerMessage;
 import io.kvorum.spi.MemberId;
 import java.util.Optional;
 
@@ -47,7 +47,7 @@ final class Newcomers {
     }
 
     /** Whether the message of somebody unknown is heard. */
-    boolean hears(MemberId from, Message message) {
+    boolean hears(MemberId from, PeerMessage message) {
         boolean needed = TermGate.asksForVote(message) || TermGate.isFromLeader(message);
         if (!needed || ticksUnled < PATIENCE_TIMEOUTS * member.settings().electionTicks()) {
             return false;

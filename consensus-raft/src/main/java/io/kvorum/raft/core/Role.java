@@ -2,7 +2,8 @@ package io.kvorum.raft.core;
 
 import io.kvorum.raft.core.message.Message;
 import io.kvorum.raft.core.message.MessageHandler;
-import io.kvorum.raft.core.outcome.ProposalOutcome;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.ProposalOutcome;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
@@ -111,11 +112,11 @@ abstract sealed class Role implements MessageHandler permits Follower, Campaigne
     }
 
     @Override
-    public void onSnapshotOffer(MemberId from, Message.SnapshotOffer offer) {
+    public void onSnapshotOffer(MemberId from, PeerMessage.SnapshotOffer offer) {
         followAndRedeliver(from, offer);
     }
 
-    private void followAndRedeliver(MemberId from, Message message) {
+    private void followAndRedeliver(MemberId from, PeerMessage message) {
         transitions.becomeFollower(member.term(), Optional.of(from));
         transitions.redeliver(from, message);
     }
@@ -134,18 +135,18 @@ abstract sealed class Role implements MessageHandler permits Follower, Campaigne
 
     /** Somebody takes this member for the leader: it asks again when it knows better. */
     @Override
-    public void onReadIndexRequest(MemberId from, Message.ReadIndexRequest request) {}
+    public void onReadIndexRequest(MemberId from, PeerMessage.ReadIndexRequest request) {}
 
     @Override
-    public void onReadIndexResponse(MemberId from, Message.ReadIndexResponse response) {}
+    public void onReadIndexResponse(MemberId from, PeerMessage.ReadIndexResponse response) {}
 
     @Override
-    public void onForwardedProposals(MemberId from, Message.ForwardedProposals proposals) {
+    public void onForwardedProposals(MemberId from, PeerMessage.ForwardedProposals proposals) {
         member.refuseNew(from, proposals);
     }
 
     @Override
-    public void onProposalsRefused(MemberId from, Message.ProposalsRefused refusal) {
+    public void onProposalsRefused(MemberId from, PeerMessage.ProposalsRefused refusal) {
         member.onRefusal(from, refusal);
     }
 

@@ -1,8 +1,8 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.RaftLog;
-import io.kvorum.raft.core.message.ImplausibleMessageException;
 import io.kvorum.raft.core.message.Message;
+import io.kvorum.replication.log.ReplicaLog;
+import io.kvorum.replication.message.ImplausibleMessageException;
 import io.kvorum.spi.MemberId;
 import java.util.Optional;
 
@@ -69,7 +69,7 @@ final class RollbackDetector {
      */
     boolean admits(MemberId from, Message.Heartbeat heartbeat) {
         unverified.filter(claim -> isOrWasMember(claim.leader())).ifPresent(RollbackDetector::stop);
-        RaftLog log = member.log();
+        ReplicaLog log = member.log();
         boolean mayHaveAcknowledged = Math.max(recoveredTerm, acknowledgedTerm) == heartbeat.term();
         if (heartbeat.commit() <= (mayHaveAcknowledged ? log.lastIndex() : log.commit())) {
             suspicion = Optional.empty();

@@ -1,6 +1,6 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.LogStall;
+import io.kvorum.replication.log.LogStall;
 import io.kvorum.spi.MemberId;
 import java.util.Comparator;
 

@@ -2,6 +2,7 @@ package io.kvorum.raft.core;
 
 import io.kvorum.raft.core.message.CommitPoint;
 import io.kvorum.raft.core.message.Message;
+import io.kvorum.replication.message.PeerMessage;
 import io.kvorum.spi.MemberId;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -35,7 +36,7 @@ public final class TermGate {
     }
 
     /** Whether the role is to hear of the message; the member has adopted its higher term by then if it should. */
-    boolean admits(MemberId from, Message message) {
+    boolean admits(MemberId from, PeerMessage message) {
         boolean heard = hears(from, message);
         if (heard
                 && message instanceof Message.Election election
@@ -52,7 +53,7 @@ public final class TermGate {
         return message.term() == member.term() || entersTermOf(from, message);
     }
 
-    private boolean hears(MemberId from, Message message) {
+    private boolean hears(MemberId from, PeerMessage message) {
         return member.knows(from)
                 || member.leader().isPresent() && member.leader().get().equals(from)
                 || follows.test(from)
@@ -66,7 +67,7 @@ public final class TermGate {
     }
 
     /** Who was removed raises nobody's term; it is told what is committed, from which it may learn of its removal. */
-    private boolean refusesRemoved(MemberId from, Message message) {
+    private boolean refusesRemoved(MemberId from, PeerMessage message) {
         boolean refuses = asksForVote(message) && member.membership().removed().contains(from);
         if (refuses) {
             refuseVote(from);
@@ -75,14 +76,14 @@ public final class TermGate {
     }
 
     /** A leader that was deposed, or a member whose log is behind, is told the term; else it would never learn it. */
-    private void answerStale(MemberId from, Message message) {
+    private void answerStale(MemberId from, PeerMessage message) {
         if (isFromLeader(message)) {
             member.outbox().send(from, new Message.AppendRejected(member.term(), 0, 0, 0));
         } else if (asksForVote(message)) {
             refuseVote(from);
-        } else if (message instanceof Message.ForwardedProposals proposals) {
+        } else if (message instanceof PeerMessage.ForwardedProposals proposals) {
             member.refuseLate(from, proposals);
-        } else if (message instanceof Message.ProposalsRefused refusal) {
+        } else if (message instanceof PeerMessage.ProposalsRefused refusal) {
             member.onRefusal(from, refusal);
         }
     }
@@ -91,7 +92,7 @@ public final class TermGate {
         member.outbox().send(candidate, new Message.PreVoteResponse(member.term(), false, member.commitPoint()));
     }
 
-    private boolean entersTermOf(MemberId from, Message message) {
+    private boolean entersTermOf(MemberId from, PeerMessage message) {
         boolean forced = message instanceof Message.VoteRequest vote && vote.transfer();
         if (asksForVote(message) && !forced && withinLease.getAsBoolean()) {
             // A member that was cut off must not depose a leader that has its majority.
@@ -112,13 +113,13 @@ public final class TermGate {
         return arrives;
     }
 
-    static boolean asksForVote(Message message) {
+    static boolean asksForVote(PeerMessage message) {
         return message instanceof Message.VoteRequest || message instanceof Message.PreVoteRequest;
     }
 
-    static boolean isFromLeader(Message message) {
+    static boolean isFromLeader(PeerMessage message) {
         return message instanceof Message.AppendRequest
                 || message instanceof Message.Heartbeat
-                || message instanceof Message.SnapshotOffer;
+                || message instanceof PeerMessage.SnapshotOffer;
     }
 }

@@ -1,6 +1,6 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.message.ImplausibleMessageException;
+import io.kvorum.replication.message.ImplausibleMessageException;
 
 /**
  * How far others may raise this member's term. An election raises it by one, so a great leap is either a long absence or a

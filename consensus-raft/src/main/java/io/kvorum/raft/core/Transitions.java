@@ -1,6 +1,6 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.message.Message;
+import io.kvorum.replication.message.PeerMessage;
 import io.kvorum.spi.MemberId;
 import java.util.Optional;
 
@@ -19,5 +19,5 @@ interface Transitions {
     void commitTo(long index);
 
     /** Gives a message to the role that this member has now. */
-    void redeliver(MemberId from, Message message);
+    void redeliver(MemberId from, PeerMessage message);
 }

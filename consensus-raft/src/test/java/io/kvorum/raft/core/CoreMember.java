@@ -1,16 +1,16 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.HardState;
-import io.kvorum.raft.core.log.LogEntry;
-import io.kvorum.raft.core.log.RecoveredState;
-import io.kvorum.raft.core.log.TermRuns;
-import io.kvorum.raft.core.message.Envelope;
-import io.kvorum.raft.core.message.Message;
-import io.kvorum.raft.core.outcome.ReadState;
-import io.kvorum.raft.core.outcome.Ready;
-import io.kvorum.raft.core.outcome.RefusedForward;
-import io.kvorum.raft.core.outcome.SnapshotNote;
-import io.kvorum.raft.membership.MembershipRecord;
+import io.kvorum.replication.log.HardState;
+import io.kvorum.replication.log.LogEntry;
+import io.kvorum.replication.log.RecoveredState;
+import io.kvorum.replication.log.TermRuns;
+import io.kvorum.replication.membership.MembershipRecord;
+import io.kvorum.replication.message.Envelope;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.ReadState;
+import io.kvorum.replication.outcome.Ready;
+import io.kvorum.replication.outcome.RefusedForward;
+import io.kvorum.replication.outcome.SnapshotNote;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.SnapshotMeta;
@@ -127,7 +127,7 @@ final class CoreMember {
     }
 
     /** A state arrives whole. */
-    void arrives(MemberId from, Message.SnapshotOffer offer, List<LogEntry> state) {
+    void arrives(MemberId from, PeerMessage.SnapshotOffer offer, List<LogEntry> state) {
         if (core.offered(from, offer) && core.sealed(offer.meta())) {
             arrived = state;
         }

@@ -3,16 +3,17 @@ package io.kvorum.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.raft.core.log.HardState;
-import io.kvorum.raft.core.log.LogEntry;
-import io.kvorum.raft.core.log.RecoveredState;
-import io.kvorum.raft.core.log.TermRuns;
 import io.kvorum.raft.core.message.CommitPoint;
-import io.kvorum.raft.core.message.Envelope;
-import io.kvorum.raft.core.message.ImplausibleMessageException;
 import io.kvorum.raft.core.message.Message;
-import io.kvorum.raft.core.outcome.Ready;
-import io.kvorum.raft.membership.MembershipRecord;
+import io.kvorum.replication.log.HardState;
+import io.kvorum.replication.log.LogEntry;
+import io.kvorum.replication.log.RecoveredState;
+import io.kvorum.replication.log.TermRuns;
+import io.kvorum.replication.membership.MembershipRecord;
+import io.kvorum.replication.message.Envelope;
+import io.kvorum.replication.message.ImplausibleMessageException;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.Ready;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus.Role;
@@ -170,13 +171,13 @@ final class ForeignMessagesTest {
         core.receive(OTHER, new Message.VoteResponse(TERM + 1, true, CommitPoint.NONE));
         settle();
         assertThat(core.leaderView().role()).isEqualTo(Role.LEADER);
-        List<Message> lies = List.of(
+        List<PeerMessage> lies = List.of(
                 new Message.AppendAccepted(TERM + 1, 3),
                 new Message.AppendRejected(TERM + 1, 3, 0, 0),
                 new Message.HeartbeatResponse(TERM + 1, 1_000),
                 new Message.Heartbeat(TERM + 1, 1, 1),
                 new Message.AppendRequest(TERM + 1, 1, 1, 1, List.of()));
-        for (Message lie : lies) {
+        for (PeerMessage lie : lies) {
             assertThatThrownBy(() -> core.receive(OTHER, lie)).isInstanceOf(ImplausibleMessageException.class);
         }
         assertFollows(SELF, TERM + 1);

@@ -2,10 +2,10 @@ package io.kvorum.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.raft.core.log.HardState;
-import io.kvorum.raft.core.log.RecoveredState;
-import io.kvorum.raft.core.log.TermRuns;
-import io.kvorum.raft.core.outcome.Ready;
+import io.kvorum.replication.log.HardState;
+import io.kvorum.replication.log.RecoveredState;
+import io.kvorum.replication.log.TermRuns;
+import io.kvorum.replication.outcome.Ready;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.Member;

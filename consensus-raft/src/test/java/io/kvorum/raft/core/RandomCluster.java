@@ -1,11 +1,12 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.LogEntry;
-import io.kvorum.raft.core.message.Envelope;
-import io.kvorum.raft.core.message.Message;
 import io.kvorum.raft.core.message.MessageRules;
-import io.kvorum.raft.core.outcome.LeaderView;
-import io.kvorum.raft.core.outcome.ReadState;
+import io.kvorum.replication.log.LogEntry;
+import io.kvorum.replication.message.Envelope;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.LeaderView;
+import io.kvorum.replication.outcome.ReadState;
+import io.kvorum.replication.protocol.Limits;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus.Role;
@@ -26,7 +27,7 @@ final class RandomCluster {
     private record Packet(MemberId from, Envelope envelope) {}
 
     /** A state on its way. */
-    private record Snapshot(CoreMember from, MemberId to, Message.SnapshotOffer offer, List<LogEntry> state) {}
+    private record Snapshot(CoreMember from, MemberId to, PeerMessage.SnapshotOffer offer, List<LogEntry> state) {}
 
     private final SplittableRandom random;
     private final List<CoreMember> members = new ArrayList<>();
@@ -60,7 +61,7 @@ final class RandomCluster {
 
     private void add(MemberId id, Membership founders) {
         CoreSettings settings =
-                new CoreSettings(5, random.nextBoolean(), random.nextBoolean(), 200, 3, 600, 100_000, 300);
+                new CoreSettings(new Limits(5, 200, 3, 600, 100_000, 300), random.nextBoolean(), random.nextBoolean());
         members.add(new CoreMember(id, settings, random.split(), founders));
         checked.put(id, 0);
     }
@@ -229,8 +230,8 @@ final class RandomCluster {
     private void settle(CoreMember member) {
         member.drain(envelope -> post(member, envelope));
         for (MemberId follower : member.snapshotsFor) {
-            Message.SnapshotOffer offer =
-                    new Message.SnapshotOffer(member.core.leaderView().term(), member.meta());
+            PeerMessage.SnapshotOffer offer =
+                    new PeerMessage.SnapshotOffer(member.core.leaderView().term(), member.meta());
             snapshots.add(new Snapshot(member, follower, offer, List.copyOf(member.applied)));
         }
         member.snapshotsFor.clear();

@@ -2,17 +2,18 @@ package io.kvorum.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.raft.core.log.HardState;
-import io.kvorum.raft.core.log.RecoveredState;
-import io.kvorum.raft.core.log.TermRuns;
 import io.kvorum.raft.core.message.CommitPoint;
-import io.kvorum.raft.core.message.Envelope;
-import io.kvorum.raft.core.message.ForwardedCommand;
-import io.kvorum.raft.core.message.ForwardingRefusal;
 import io.kvorum.raft.core.message.Message;
-import io.kvorum.raft.core.outcome.ProposalOutcome;
-import io.kvorum.raft.core.outcome.Ready;
-import io.kvorum.raft.core.outcome.RefusedForward;
+import io.kvorum.replication.log.HardState;
+import io.kvorum.replication.log.RecoveredState;
+import io.kvorum.replication.log.TermRuns;
+import io.kvorum.replication.message.Envelope;
+import io.kvorum.replication.message.ForwardedCommand;
+import io.kvorum.replication.message.ForwardingRefusal;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.ProposalOutcome;
+import io.kvorum.replication.outcome.Ready;
+import io.kvorum.replication.outcome.RefusedForward;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus.Role;
@@ -44,11 +45,12 @@ final class RefusedCommandsTest {
         lead();
         long last = core.lastIndex();
         ForwardedCommand right = new ForwardedCommand(ProposalKind.CLIENT, Bytes.utf8("right"));
-        core.receive(OTHER, new Message.ForwardedProposals(core.term(), 9, 5, List.of(right, right.refused(), right)));
+        core.receive(
+                OTHER, new PeerMessage.ForwardedProposals(core.term(), 9, 5, List.of(right, right.refused(), right)));
 
         assertThat(settle())
                 .contains(new Envelope(
-                        OTHER, new Message.ProposalsRefused(core.term(), 9, 6, 1, ForwardingRefusal.NO_COMMAND)));
+                        OTHER, new PeerMessage.ProposalsRefused(core.term(), 9, 6, 1, ForwardingRefusal.NO_COMMAND)));
         assertThat(core.lastIndex()).isEqualTo(last + 2);
     }
 
@@ -58,17 +60,17 @@ final class RefusedCommandsTest {
         lead();
         long led = core.term();
         ForwardedCommand command = new ForwardedCommand(ProposalKind.CLIENT, Bytes.utf8("late"));
-        core.receive(OTHER, new Message.ForwardedProposals(led, 9, 5, List.of(command)));
+        core.receive(OTHER, new PeerMessage.ForwardedProposals(led, 9, 5, List.of(command)));
         core.receive(OTHER, new Message.Heartbeat(led + 1, 1, 0));
         settle();
 
-        core.receive(OTHER, new Message.ForwardedProposals(led, 9, 5, List.of(command)));
+        core.receive(OTHER, new PeerMessage.ForwardedProposals(led, 9, 5, List.of(command)));
         assertThat(settle()).isEmpty();
-        core.receive(OTHER, new Message.ForwardedProposals(led, 9, 6, List.of(command, command)));
+        core.receive(OTHER, new PeerMessage.ForwardedProposals(led, 9, 6, List.of(command, command)));
         assertThat(settle())
                 .containsExactly(new Envelope(
-                        OTHER, new Message.ProposalsRefused(led + 1, 9, 6, 2, ForwardingRefusal.NOT_LEADER)));
-        core.receive(OTHER, new Message.ForwardedProposals(led - 1, 9, 8, List.of(command)));
+                        OTHER, new PeerMessage.ProposalsRefused(led + 1, 9, 6, 2, ForwardingRefusal.NOT_LEADER)));
+        core.receive(OTHER, new PeerMessage.ForwardedProposals(led - 1, 9, 8, List.of(command)));
         assertThat(settle()).isEmpty();
     }
 
@@ -86,7 +88,7 @@ final class RefusedCommandsTest {
         core.receive(OTHER, new Message.PreVoteResponse(3, false, CommitPoint.NONE));
         assertThat(core.term()).isEqualTo(3);
 
-        core.receive(OTHER, new Message.ProposalsRefused(2, 1, 1, 1, ForwardingRefusal.TRANSFERRING));
+        core.receive(OTHER, new PeerMessage.ProposalsRefused(2, 1, 1, 1, ForwardingRefusal.TRANSFERRING));
         assertThat(core.takeReady(true, 100).orElseThrow().refused())
                 .containsExactly(new RefusedForward(1, 1, new ProposalFailure.NotLeader(Optional.empty())));
     }

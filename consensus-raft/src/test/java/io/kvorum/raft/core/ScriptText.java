@@ -1,9 +1,10 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.log.LogEntry;
-import io.kvorum.raft.core.message.Envelope;
 import io.kvorum.raft.core.message.Message;
-import io.kvorum.raft.core.outcome.ProposalOutcome;
+import io.kvorum.replication.log.LogEntry;
+import io.kvorum.replication.message.Envelope;
+import io.kvorum.replication.message.PeerMessage;
+import io.kvorum.replication.outcome.ProposalOutcome;
 import io.kvorum.spi.MemberId;
 
 /** Messages and entries as scripts show them. */
@@ -28,13 +29,13 @@ final class ScriptText {
         return outcome.toString();
     }
 
-    private static String message(Message message) {
+    private static String message(PeerMessage message) {
         if (message instanceof Message.AppendRequest request) {
             return "AppendRequest[term=" + request.term() + ", after=" + request.previousIndex() + "/"
                     + request.previousTerm() + ", commit=" + request.commit() + ", entries="
                     + request.entries().stream().map(ScriptText::entry).toList() + "]";
         }
-        if (message instanceof Message.ForwardedProposals forwarded) {
+        if (message instanceof PeerMessage.ForwardedProposals forwarded) {
             return "ForwardedProposals[term=" + forwarded.term() + ", first=" + forwarded.firstSequence()
                     + ", commands="
                     + forwarded.commands().stream()

@@ -1,9 +1,10 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.raft.core.message.Envelope;
 import io.kvorum.raft.core.message.MessageRules;
-import io.kvorum.raft.core.outcome.LeaderView;
-import io.kvorum.raft.core.outcome.ProposalOutcome;
+import io.kvorum.replication.message.Envelope;
+import io.kvorum.replication.outcome.LeaderView;
+import io.kvorum.replication.outcome.ProposalOutcome;
+import io.kvorum.replication.protocol.Limits;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
@@ -95,7 +96,7 @@ final class ScriptedCluster {
     }
 
     private void start(long id, Membership founders) {
-        CoreSettings settings = new CoreSettings(5, preVote, false, 100, 4, 1000, 1000, 0);
+        CoreSettings settings = new CoreSettings(new Limits(5, 100, 4, 1000, 1000, 0), preVote, false);
         // A member's timeout is fixed by its number, so that a script can say who campaigns first.
         RandomGenerator timeouts = new RandomGenerator() {
             @Override

@@ -2,7 +2,7 @@ package io.kvorum.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.raft.core.message.Envelope;
+import io.kvorum.replication.message.Envelope;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class EmbeddedStartupTest {
     private final Map<String, String> members =
             Map.of("a", "http://127.0.0.1:" + FreePorts.next(), "b", "http://127.0.0.1:" + FreePorts.next());
-    private final Logger logger = (Logger) LoggerFactory.getLogger("io.kvorum.raft.driver.LeaderWatch");
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.kvorum.replication.driver.LeaderWatch");
     private final List<String> logged = new CopyOnWriteArrayList<>();
     private final AppenderBase<ILoggingEvent> recorder = new AppenderBase<>() {
         @Override

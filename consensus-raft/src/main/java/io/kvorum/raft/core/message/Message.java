@@ -1,8 +1,8 @@
 package io.kvorum.raft.core.message;
 
-import io.kvorum.raft.core.log.LogEntry;
+import io.kvorum.replication.log.LogEntry;
+import io.kvorum.replication.message.PeerMessage;
 import io.kvorum.spi.MemberId;
-import io.kvorum.spi.consensus.SnapshotMeta;
 import java.util.List;
 
 /**
@@ -11,8 +11,7 @@ import java.util.List;
  *
  * <p>Messages may be lost, delayed, repeated and reordered; nothing in the protocol depends on more.
  */
-public sealed interface Message {
-    long term();
+public sealed interface Message extends PeerMessage {
 
     /** Calls the handler's method for this kind. */
     void deliver(MemberId from, MessageHandler handler);
@@ -66,7 +65,7 @@ public sealed interface Message {
      * @param entries contiguous from {@code previousIndex + 1} on; may be empty
      */
     record AppendRequest(long term, long previousIndex, long previousTerm, long commit, List<LogEntry> entries)
-            implements Message {
+            implements Message, WithEntries {
         public AppendRequest {
             entries = List.copyOf(entries);
         }
@@ -78,7 +77,7 @@ public sealed interface Message {
     }
 
     /** The receiver's log equals the leader's up to {@code matchIndex}, durably. */
-    record AppendAccepted(long term, long matchIndex) implements Message {
+    record AppendAccepted(long term, long matchIndex) implements Message, Acknowledgement {
         @Override
         public void deliver(MemberId from, MessageHandler handler) {
             handler.onAppendAccepted(from, this);
@@ -92,20 +91,11 @@ public sealed interface Message {
      * @param hintIndex highest index at or below it at which the logs may agree
      * @param hintTerm the receiver's term at {@code hintIndex}
      */
-    record AppendRejected(long term, long rejectedIndex, long hintIndex, long hintTerm) implements Message {
+    record AppendRejected(long term, long rejectedIndex, long hintIndex, long hintTerm)
+            implements Message, EntriesResponse {
         @Override
         public void deliver(MemberId from, MessageHandler handler) {
             handler.onAppendRejected(from, this);
-        }
-    }
-
-    /**
-     * Take over a snapshot: the log no longer reaches back to what the receiver has. Travels ahead of the snapshot itself.
-     */
-    record SnapshotOffer(long term, SnapshotMeta meta) implements Message {
-        @Override
-        public void deliver(MemberId from, MessageHandler handler) {
-            handler.onSnapshotOffer(from, this);
         }
     }
 
@@ -127,50 +117,6 @@ public sealed interface Message {
         @Override
         public void deliver(MemberId from, MessageHandler handler) {
             handler.onHeartbeatResponse(from, this);
-        }
-    }
-
-    /** A follower asks for an index to read at. */
-    record ReadIndexRequest(long term, long requestId) implements Message {
-        @Override
-        public void deliver(MemberId from, MessageHandler handler) {
-            handler.onReadIndexRequest(from, this);
-        }
-    }
-
-    /** Answer to {@link ReadIndexRequest}. */
-    record ReadIndexResponse(long term, long requestId, long index) implements Message {
-        @Override
-        public void deliver(MemberId from, MessageHandler handler) {
-            handler.onReadIndexResponse(from, this);
-        }
-    }
-
-    /**
-     * Commands that a follower passes on (CON-8). The leader takes them only in the very term they were sent in, and only
-     * in ascending order of {@code (incarnation, sequence)}: so a repeated message has no effect (CON-9).
-     *
-     * @param incarnation ascends with each start of the sender
-     * @param firstSequence number of the first command; the others follow without gap
-     */
-    record ForwardedProposals(long term, long incarnation, long firstSequence, List<ForwardedCommand> commands)
-            implements Message {
-        public ForwardedProposals {
-            commands = List.copyOf(commands);
-        }
-
-        @Override
-        public void deliver(MemberId from, MessageHandler handler) {
-            handler.onForwardedProposals(from, this);
-        }
-    }
-
-    /** Some forwarded commands were certainly not appended. */
-    record ProposalsRefused(long term, long incarnation, long firstSequence, int count, ForwardingRefusal reason)
-            implements Message {
-        @Override
-        public void deliver(MemberId from, MessageHandler handler) {
-            handler.onProposalsRefused(from, this);
         }
     }
 

@@ -1,9 +1,29 @@
 package io.kvorum.raft.core.message;
 
+import io.kvorum.replication.message.PeerMessage;
 import io.kvorum.spi.MemberId;
 
 /** One method per kind of message, so that a kind nobody handles does not compile. */
 public interface MessageHandler {
+    /** Calls the method for the message's kind. */
+    default void handle(MemberId from, PeerMessage message) {
+        if (message instanceof Message own) {
+            own.deliver(from, this);
+        } else if (message instanceof PeerMessage.ForwardedProposals proposals) {
+            onForwardedProposals(from, proposals);
+        } else if (message instanceof PeerMessage.ProposalsRefused refusal) {
+            onProposalsRefused(from, refusal);
+        } else if (message instanceof PeerMessage.ReadIndexRequest request) {
+            onReadIndexRequest(from, request);
+        } else if (message instanceof PeerMessage.ReadIndexResponse response) {
+            onReadIndexResponse(from, response);
+        } else if (message instanceof PeerMessage.SnapshotOffer offer) {
+            onSnapshotOffer(from, offer);
+        } else {
+            throw new IllegalArgumentException("not a Raft message: " + message);
+        }
+    }
+
     void onPreVoteRequest(MemberId from, Message.PreVoteRequest request);
 
     void onPreVoteResponse(MemberId from, Message.PreVoteResponse response);
@@ -18,19 +38,19 @@ public interface MessageHandler {
 
     void onAppendRejected(MemberId from, Message.AppendRejected response);
 
-    void onSnapshotOffer(MemberId from, Message.SnapshotOffer offer);
+    void onSnapshotOffer(MemberId from, PeerMessage.SnapshotOffer offer);
 
     void onHeartbeat(MemberId from, Message.Heartbeat heartbeat);
 
     void onHeartbeatResponse(MemberId from, Message.HeartbeatResponse response);
 
-    void onReadIndexRequest(MemberId from, Message.ReadIndexRequest request);
+    void onReadIndexRequest(MemberId from, PeerMessage.ReadIndexRequest request);
 
-    void onReadIndexResponse(MemberId from, Message.ReadIndexResponse response);
+    void onReadIndexResponse(MemberId from, PeerMessage.ReadIndexResponse response);
 
-    void onForwardedProposals(MemberId from, Message.ForwardedProposals proposals);
+    void onForwardedProposals(MemberId from, PeerMessage.ForwardedProposals proposals);
 
-    void onProposalsRefused(MemberId from, Message.ProposalsRefused refusal);
+    void onProposalsRefused(MemberId from, PeerMessage.ProposalsRefused refusal);
 
     void onAcknowledgementsLost(MemberId from, Message.AcknowledgementsLost loss);
 

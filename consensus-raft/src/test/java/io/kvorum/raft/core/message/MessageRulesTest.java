@@ -3,9 +3,14 @@ package io.kvorum.raft.core.message;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.raft.core.log.LogEntry;
-import io.kvorum.raft.core.log.TermRuns;
-import io.kvorum.raft.membership.MembershipRecord;
+import io.kvorum.replication.log.LogEntry;
+import io.kvorum.replication.log.TermRuns;
+import io.kvorum.replication.membership.MembershipRecord;
+import io.kvorum.replication.message.ForwardedCommand;
+import io.kvorum.replication.message.ForwardingRefusal;
+import io.kvorum.replication.message.ImplausibleMessageException;
+import io.kvorum.replication.message.MessageChecks;
+import io.kvorum.replication.message.PeerMessage;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
@@ -20,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each field of each message has its bounds. */
 final class MessageRulesTest {
     private static final MemberId SENDER = new MemberId(2);
-    private static final long BEYOND = MessageRules.NUMBER_MAX + 1;
+    private static final long BEYOND = MessageChecks.NUMBER_MAX + 1;
     private static final CommitPoint COMMITTED = new CommitPoint(5, 2);
     private static final Membership MEMBERS = new Membership(List.of(voter(1), voter(2)), List.of(new MemberId(3)));
 
@@ -36,12 +41,12 @@ final class MessageRulesTest {
         return new LogEntry(6, 3, LogEntry.Kind.MEMBERSHIP, new MembershipRecord(members, Bytes.EMPTY).encode());
     }
 
-    private static Message append(LogEntry... entries) {
+    private static PeerMessage append(LogEntry... entries) {
         return new Message.AppendRequest(3, 5, 2, 5, List.of(entries));
     }
 
-    private static Message offer(long index, long term, Membership members, long bytes) {
-        return new Message.SnapshotOffer(3, new SnapshotMeta(index, term, members, bytes, -7));
+    private static PeerMessage offer(long index, long term, Membership members, long bytes) {
+        return new PeerMessage.SnapshotOffer(3, new SnapshotMeta(index, term, members, bytes, -7));
     }
 
     @Test
@@ -58,17 +63,17 @@ final class MessageRulesTest {
                         offer(5, 2, MEMBERS, 1000),
                         new Message.Heartbeat(3, 5, 17),
                         new Message.HeartbeatResponse(3, 17),
-                        new Message.ReadIndexRequest(3, -1),
-                        new Message.ReadIndexResponse(3, -1, 5),
-                        new Message.ForwardedProposals(3, 9, 1, List.of(new ForwardedCommand(null, Bytes.EMPTY))),
-                        new Message.ProposalsRefused(3, 9, 1, 1, ForwardingRefusal.OVERLOADED),
+                        new PeerMessage.ReadIndexRequest(3, -1),
+                        new PeerMessage.ReadIndexResponse(3, -1, 5),
+                        new PeerMessage.ForwardedProposals(3, 9, 1, List.of(new ForwardedCommand(null, Bytes.EMPTY))),
+                        new PeerMessage.ProposalsRefused(3, 9, 1, 1, ForwardingRefusal.OVERLOADED),
                         new Message.AcknowledgementsLost(3, 5),
                         new Message.TimeoutNow(3))
                 .forEach(message -> assertThatCode(() -> MessageRules.check(SENDER, message))
                         .doesNotThrowAnyException());
     }
 
-    static Stream<Message> impossible() {
+    static Stream<PeerMessage> impossible() {
         return Stream.of(
                 new Message.TimeoutNow(-1),
                 new Message.AcknowledgementsLost(3, 0),
@@ -99,16 +104,16 @@ final class MessageRulesTest {
                 offer(5, 2, Membership.EMPTY, 1000),
                 new Message.Heartbeat(3, -1, 17),
                 new Message.HeartbeatResponse(3, BEYOND),
-                new Message.ReadIndexResponse(3, -1, -1),
-                new Message.ForwardedProposals(3, 9, 1, List.of()),
-                new Message.ForwardedProposals(3, 9, BEYOND, List.of(new ForwardedCommand(null, Bytes.EMPTY))),
-                new Message.ProposalsRefused(3, 9, 1, Integer.MAX_VALUE, ForwardingRefusal.OVERLOADED),
-                new Message.ProposalsRefused(3, BEYOND, 1, 1, ForwardingRefusal.OVERLOADED));
+                new PeerMessage.ReadIndexResponse(3, -1, -1),
+                new PeerMessage.ForwardedProposals(3, 9, 1, List.of()),
+                new PeerMessage.ForwardedProposals(3, 9, BEYOND, List.of(new ForwardedCommand(null, Bytes.EMPTY))),
+                new PeerMessage.ProposalsRefused(3, 9, 1, Integer.MAX_VALUE, ForwardingRefusal.OVERLOADED),
+                new PeerMessage.ProposalsRefused(3, BEYOND, 1, 1, ForwardingRefusal.OVERLOADED));
     }
 
     @ParameterizedTest
     @MethodSource("impossible")
-    void whatNoMemberSendsIsRefused(Message message) {
+    void whatNoMemberSendsIsRefused(PeerMessage message) {
         assertThatThrownBy(() -> MessageRules.check(SENDER, message)).isInstanceOf(ImplausibleMessageException.class);
     }
 }

@@ -1,2 +1,0 @@
-/** The log as the core knows it: indexes, terms, and what is stored. */
-package io.kvorum.raft.core.log;

@@ -1,2 +1,0 @@
-/** What the core has decided, for the driver to do. */
-package io.kvorum.raft.core.outcome;

@@ -1,2 +1,0 @@
-/** Encodes messages and log notes, and validates what arrives before the core sees it. */
-package io.kvorum.raft.driver.codec;

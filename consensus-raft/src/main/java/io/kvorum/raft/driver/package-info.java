@@ -1,2 +1,0 @@
-/** Threads, log, messages and snapshots around the core. */
-package io.kvorum.raft.driver;

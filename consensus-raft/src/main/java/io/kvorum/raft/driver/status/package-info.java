@@ -1,2 +1,0 @@
-/** What is measured and told of the algorithm. */
-package io.kvorum.raft.driver.status;

@@ -1,2 +1,0 @@
-/** What a leader knows of its followers. */
-package io.kvorum.raft.progress;

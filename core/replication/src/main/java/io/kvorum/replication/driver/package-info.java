@@ -1,0 +1,2 @@
+/** Threads, log, messages and snapshots around the core. */
+package io.kvorum.replication.driver;

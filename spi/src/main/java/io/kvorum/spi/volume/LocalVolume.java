@@ -123,6 +123,16 @@ final class LocalVolume implements Volume {
     }
 
     @Override
+    public void awaitSpace() throws IOException {
+        try {
+            Thread.sleep(100);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while waiting for disk space", interrupted);
+        }
+    }
+
+    @Override
     public boolean overwritesInPlace(Path directory) {
         try {
             return IN_PLACE.contains(Files.getFileStore(directory).type());

@@ -62,6 +62,13 @@ public interface Volume {
     /** The bytes that can still be written at an existing path; {@link Long#MAX_VALUE} if the file system reports no size. */
     long usableBytes(Path path);
 
+    /**
+     * Pauses for about 100 ms before a retry after {@link VolumeFullException}. Use it instead of sleeping, which would hang a simulation.
+     *
+     * @throws IOException if the caller must stop waiting, for example after an interrupt
+     */
+    void awaitSpace() throws IOException;
+
     /** Whether overwriting written bytes in this directory is known to need no free space. False on copy-on-write file systems. */
     boolean overwritesInPlace(Path directory);
 

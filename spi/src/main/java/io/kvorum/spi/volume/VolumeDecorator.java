@@ -70,6 +70,11 @@ public class VolumeDecorator implements Volume {
     }
 
     @Override
+    public void awaitSpace() throws IOException {
+        volume.awaitSpace();
+    }
+
+    @Override
     public boolean overwritesInPlace(Path directory) {
         return volume.overwritesInPlace(directory);
     }

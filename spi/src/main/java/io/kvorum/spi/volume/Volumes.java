@@ -7,6 +7,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Operations and views that work on every {@link Volume}.
@@ -52,6 +53,29 @@ public final class Volumes {
         } catch (IOException unknown) {
             return fallback;
         }
+    }
+
+    /** A view that skips the syncs of matching files and directories: for unsafe settings, and to show that a test finds a missing sync. */
+    public static Volume withoutSyncs(Volume volume, Predicate<Path> skipped) {
+        return new VolumeDecorator(volume) {
+            @Override
+            public VolumeFile open(Path path, Mode mode) throws IOException {
+                VolumeFile opened = super.open(path, mode);
+                return !skipped.test(path)
+                        ? opened
+                        : new VolumeFileDecorator(opened) {
+                            @Override
+                            public void sync() {}
+                        };
+            }
+
+            @Override
+            public void syncDirectory(Path directory) throws IOException {
+                if (!skipped.test(directory)) {
+                    super.syncDirectory(directory);
+                }
+            }
+        };
     }
 
     /** Reads a small file. */

@@ -5,10 +5,11 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.allocation.BlockStore;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.disk.UntouchedSpace;
 import io.kvorum.storage.mapdb.page.FrozenPages;
 import io.kvorum.storage.mapdb.page.JournaledVolume;
@@ -60,14 +61,14 @@ final class Generation {
 
     /** Begins an empty store; nothing is durable before {@link #seal}. */
     static Generation create(
-            StoreFiles files,
+            Volume files,
             Path directory,
             StorageSettings settings,
             long salt,
             ValueFiles values,
             Consumer<StorageCorruptionException> onDamage)
             throws IOException {
-        files.delete(directory);
+        Volumes.deleteRecursively(files, directory);
         files.createDirectory(directory);
         return new Generation(
                 directory, PageStore.create(files, directory, settings, salt, onDamage), false, catalog -> values);
@@ -75,7 +76,7 @@ final class Generation {
 
     /** Opens a store at its last commit. */
     static Generation open(
-            StoreFiles files,
+            Volume files,
             Path directory,
             StorageSettings settings,
             Function<ValueCatalog, ValueFiles> values,
@@ -219,7 +220,7 @@ final class Generation {
     }
 
     /** Makes a new store durable, and journalled from now on. */
-    void seal(StoreFiles files) throws IOException {
+    void seal(Volume files) throws IOException {
         pages.commit(freeze());
         pages.checkpoint();
         files.syncDirectory(directory);
@@ -291,6 +292,12 @@ final class Generation {
 
     void letGo() {
         pages.letGo();
+    }
+
+    /** Like {@link #close}, and deletes the directory when the last reader has finished. */
+    void discard() throws IOException {
+        pages.deleteAfterClose();
+        close();
     }
 
     /** Ends writing. Who holds the store can read rows still. Once. Leaves the value files open, as another store may share them. */

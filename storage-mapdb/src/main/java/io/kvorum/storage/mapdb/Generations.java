@@ -1,8 +1,9 @@
 package io.kvorum.storage.mapdb;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
-import io.kvorum.storage.mapdb.disk.StoreFile;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.page.Journal;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.value.ValueDirectory;
@@ -23,12 +24,12 @@ final class Generations {
     private static final String PREFIX = "gen-";
     private static final Pattern CONTENT = Pattern.compile("gen-([1-9][0-9]{0,17})\n");
 
-    private final StoreFiles files;
+    private final Volume files;
     private final Path root;
     private long current;
     private long allocated;
 
-    Generations(StoreFiles files, Path root) {
+    Generations(Volume files, Path root) {
         this.files = files;
         this.root = root;
     }
@@ -39,11 +40,8 @@ final class Generations {
             refuseUsedStores();
             return null;
         }
-        ByteBuffer content = ByteBuffer.allocate(64);
-        try (StoreFile file = files.open(root.resolve(CURRENT))) {
-            file.read(content, 0);
-        }
-        Matcher name = CONTENT.matcher(new String(content.array(), 0, content.position(), StandardCharsets.US_ASCII));
+        Matcher name =
+                CONTENT.matcher(new String(Volumes.read(files, root.resolve(CURRENT)), StandardCharsets.US_ASCII));
         if (!name.matches()) {
             throw new StorageFileDamage(root.resolve(CURRENT).toString(), 0, "it does not name a store");
         }
@@ -62,7 +60,7 @@ final class Generations {
             if (!name.startsWith(PREFIX) || !files.exists(file)) {
                 continue;
             }
-            try (Journal journal = new Journal(files.open(file), file.toString())) {
+            try (Journal journal = new Journal(files.open(file, Volume.Mode.READ), file.toString())) {
                 if (journal.hasHead() && journal.wasUsed()) {
                     throw new StorageFileDamage(
                             root.resolve(CURRENT).toString(), 0, "it is missing, but " + name + " contains rows");
@@ -78,7 +76,7 @@ final class Generations {
             boolean otherValues = name.startsWith(ValueDirectory.PREFIX)
                     && !root.resolve(name).equals(values);
             if (otherValues || name.startsWith(PREFIX) && !name.equals(kept) || name.equals(CURRENT_NEXT)) {
-                files.delete(root.resolve(name));
+                Volumes.deleteRecursively(files, root.resolve(name));
             }
         }
     }
@@ -93,7 +91,7 @@ final class Generations {
     synchronized void prepareSwitch(Path directory) throws IOException {
         Path next = root.resolve(CURRENT_NEXT);
         files.delete(next);
-        try (StoreFile file = files.open(next)) {
+        try (VolumeFile file = files.open(next, Volume.Mode.CREATE)) {
             file.write(ByteBuffer.wrap((directory.getFileName() + "\n").getBytes(StandardCharsets.US_ASCII)), 0);
             file.sync();
         }
@@ -105,8 +103,7 @@ final class Generations {
      * looks after a crash.
      */
     synchronized void switchTo(Path directory) throws IOException {
-        files.rename(root.resolve(CURRENT_NEXT), root.resolve(CURRENT));
-        files.syncDirectory(root);
+        Volumes.renameDurably(files, root.resolve(CURRENT_NEXT), root.resolve(CURRENT));
         current = number(directory);
     }
 

@@ -4,7 +4,7 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.StorageFullException;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFullException;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.storage.mapdb.tree.Damage;
 import java.io.IOException;
 import java.util.List;
@@ -38,7 +38,7 @@ final class LoadedGeneration implements LoadedRows {
             next.adoptValues();
             next.seal(storage.files());
             return new LoadedGeneration(storage, next);
-        } catch (DiskFullException full) {
+        } catch (VolumeFullException full) {
             storage.discard(next);
             throw new StorageFullException("loading rows failed: " + full.getMessage(), full);
         } catch (IOException failed) {

@@ -3,7 +3,6 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;
 import io.kvorum.spi.storage.StorageFactory;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import java.util.List;
 
 /** Offers the storage backend {@code mapdb}. */
@@ -20,6 +19,6 @@ public final class MapDbPlugin implements KvorumPlugin {
 
     @Override
     public List<StorageFactory> storageFactories() {
-        return List.of(new MapDbStorageFactory(new DiskFiles()));
+        return List.of(new MapDbStorageFactory());
     }
 }

@@ -18,10 +18,11 @@ import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFullException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.tree.Tree;
@@ -50,7 +51,7 @@ final class MapDbStorage implements StorageBackend {
     /** What MapDB can put together from the parts of a record, with distance. */
     static final long VALUE_BYTES_MAX = 256L << 20;
 
-    private final StoreFiles files;
+    private final Volume files;
     private final FreeSpace space;
     private final StorageSettings settings;
     private final Generations generations;
@@ -72,11 +73,7 @@ final class MapDbStorage implements StorageBackend {
     private ChangedKeys changedKeys;
 
     private MapDbStorage(
-            StoreFiles files,
-            StorageSettings settings,
-            Generations generations,
-            StorageContext context,
-            boolean isView) {
+            Volume files, StorageSettings settings, Generations generations, StorageContext context, boolean isView) {
         this.files = files;
         this.space = new FreeSpace(files, context.directory());
         this.settings = settings;
@@ -119,12 +116,9 @@ final class MapDbStorage implements StorageBackend {
     }
 
     /** Recovers what is in the directory, or begins there. A view opens without some of its value files, so that the rest can be salvaged. */
-    static MapDbStorage open(StoreFiles files, StorageSettings settings, StorageContext context, boolean isView)
+    static MapDbStorage open(Volume files, StorageSettings settings, StorageContext context, boolean isView)
             throws IOException {
-        if (!files.exists(context.directory())) {
-            files.createDirectory(context.directory());
-            files.syncDirectory(context.directory().toAbsolutePath().getParent());
-        }
+        Volumes.createDirectoryDurably(files, context.directory());
         Generations generations = new Generations(files, context.directory());
         MapDbStorage storage = new MapDbStorage(files, settings, generations, context, isView);
         Path present = generations.current();
@@ -189,7 +183,7 @@ final class MapDbStorage implements StorageBackend {
         return space;
     }
 
-    StoreFiles files() {
+    Volume files() {
         return files;
     }
 
@@ -238,7 +232,7 @@ final class MapDbStorage implements StorageBackend {
     private static Bytes stored(ValueFiles values, Keyspace keyspace, Bytes key, Bytes value) throws IOException {
         try {
             return values.store(keyspace, key, value);
-        } catch (DiskFullException full) {
+        } catch (VolumeFullException full) {
             return value;
         }
     }
@@ -402,8 +396,7 @@ final class MapDbStorage implements StorageBackend {
     }
 
     private void delete(Generation unused) throws IOException {
-        unused.close();
-        files.delete(unused.directory());
+        unused.discard();
         if (unused.values() != current.values()) {
             unused.values().discard();
         }

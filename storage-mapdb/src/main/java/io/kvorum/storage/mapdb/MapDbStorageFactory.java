@@ -8,10 +8,10 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
-import io.kvorum.storage.mapdb.disk.UnchangedFiles;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.rescue.MapDbRescue;
 import io.kvorum.storage.mapdb.tree.Damage;
@@ -21,13 +21,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Opens the backend on the files it is given. */
+/** Opens the backend on the volume of its context. */
 final class MapDbStorageFactory implements StorageFactory {
-    private final StoreFiles files;
-
-    MapDbStorageFactory(StoreFiles files) {
-        this.files = files;
-    }
 
     @Override
     public String name() {
@@ -41,17 +36,17 @@ final class MapDbStorageFactory implements StorageFactory {
 
     @Override
     public StorageBackend create(Config config, StorageContext context) {
-        return open(files.pinnedTo(context.directory()), config, context, false);
+        return open(context.volume(), config, context, false);
     }
 
     @Override
     public Optional<StorageBackend> view(Config config, StorageContext context) {
-        return Optional.of(open(new UnchangedFiles(), config, context, true));
+        return Optional.of(open(Volumes.readOnly(context.volume()), config, context, true));
     }
 
     @Override
     public Optional<RescuedStorage> rescue(Config config, StorageContext context, RescuedStorage.RowFormats formats) {
-        StoreFiles unchanged = new UnchangedFiles();
+        Volume unchanged = Volumes.readOnly(context.volume());
         try {
             Path current = new Generations(unchanged, context.directory()).current();
             if (current == null) {
@@ -71,7 +66,7 @@ final class MapDbStorageFactory implements StorageFactory {
         }
     }
 
-    private static StorageBackend open(StoreFiles files, Config config, StorageContext context, boolean isView) {
+    private static StorageBackend open(Volume files, Config config, StorageContext context, boolean isView) {
         if (context.valueBytesRequired() > MapDbStorage.VALUE_BYTES_MAX) {
             throw new ComponentException("storage mapdb supports values of up to " + MapDbStorage.VALUE_BYTES_MAX
                     + " bytes, but " + context.valueBytesRequired() + " are required: lower --max-request-bytes");

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.JournaledVolume;
 import io.kvorum.storage.mapdb.page.Page;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.tree.Tree;
+import io.kvorum.tck.FaultyVolume;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -34,7 +34,7 @@ final class AgingTest {
     /** The values alone fill 100 pages. */
     private static final long PAGES_PER_FLUSH_MAX = 180;
 
-    private final FaultyFiles files = new FaultyFiles(new DiskFiles());
+    private final FaultyVolume files = new FaultyVolume();
     private final SplittableRandom random = new SplittableRandom(1);
     private final int[] revisions = new int[PODS + NODES];
     private final Queue<Integer> replaced = new ArrayDeque<>();
@@ -78,7 +78,7 @@ final class AgingTest {
                     LongStream.rangeClosed(1, 1_000).map(i -> 5 * i).boxed().toList());
             assertThat(growthByKilobyteRows(store, 800)).isGreaterThan(700_000);
 
-            files.reportUsableBytes(100 << 20);
+            files.setFreeBytes(100 << 20);
             store.flush();
             assertThat(growthByKilobyteRows(store, 800)).isLessThan(50_000);
         }
@@ -96,13 +96,13 @@ final class AgingTest {
 
     /** Returns the pages per flush. Each is written twice: to the journal and to the data file. */
     private long churn(SimulatedStore store, int compactions) {
-        long before = files.spaceLeft();
+        long before = files.writtenBytes();
         int flushes = compactions * FLUSHES_PER_COMPACTION;
         for (int i = 0; i < flushes; i++) {
             store.storage.apply(nextBatch());
             store.flush();
         }
-        return (before - files.spaceLeft()) / (2L * Page.SIZE * flushes);
+        return (files.writtenBytes() - before) / (2L * Page.SIZE * flushes);
     }
 
     /** Writes as older releases do, and returns the pages per flush of the last compaction interval. */

@@ -10,7 +10,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class ImagesTest {
     }
 
     private SimulatedStore sender() {
-        SimulatedStore sender = new SimulatedStore(new DiskFiles(), directory.resolve("sender"));
+        SimulatedStore sender = new SimulatedStore(Volume.local(), directory.resolve("sender"));
         sender.put(ROWS);
         return sender;
     }
@@ -63,7 +63,7 @@ final class ImagesTest {
     @Test
     void onlyLiveValuesTravelAndTheyStayCompressed() throws IOException {
         try (SimulatedStore sender = sender();
-                SimulatedStore receiver = new SimulatedStore(new DiskFiles(), directory.resolve("receiver"))) {
+                SimulatedStore receiver = new SimulatedStore(Volume.local(), directory.resolve("receiver"))) {
             sender.delete(ROWS.subList(400, 800));
             byte[] image = imageOf(sender.storage);
             install(receiver.storage, image);
@@ -92,7 +92,7 @@ final class ImagesTest {
                 .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 0L)
                 .build();
         try (SimulatedStore sender = sender();
-                SimulatedStore receiver = new SimulatedStore(new DiskFiles(), directory.resolve("receiver"), config)) {
+                SimulatedStore receiver = new SimulatedStore(Volume.local(), directory.resolve("receiver"), config)) {
             install(receiver.storage, imageOf(sender.storage));
 
             assertThat(receiver.rows()).isEqualTo(ROWS);

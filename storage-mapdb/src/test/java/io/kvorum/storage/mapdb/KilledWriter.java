@@ -2,7 +2,6 @@ package io.kvorum.storage.mapdb;
 
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.ThreadedRuntime;
@@ -41,7 +40,7 @@ final class KilledWriter {
     }
 
     static StorageBackend open(Path directory, ThreadedRuntime runtime) {
-        MapDbStorageFactory factory = new MapDbStorageFactory(new DiskFiles());
+        MapDbStorageFactory factory = new MapDbStorageFactory();
         Config config = Config.builder(factory.configKeys())
                 .set(StorageSettings.JOURNAL_BYTES, 1L << 20)
                 .build();

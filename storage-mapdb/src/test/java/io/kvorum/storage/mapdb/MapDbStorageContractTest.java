@@ -1,7 +1,6 @@
 package io.kvorum.storage.mapdb;
 
 import io.kvorum.spi.storage.StorageFactory;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import io.kvorum.storage.mapdb.page.Page;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.tck.storage.StorageBackendContract;
@@ -17,16 +16,13 @@ import java.util.stream.Stream;
 final class MapDbStorageContractTest extends StorageBackendContract {
     private static final int DAMAGED_BYTE_OF_PAGE = 600;
 
-    private final FaultyFiles files = new FaultyFiles(new DiskFiles());
-
     @Override
     protected StorageFactory factory() {
-        return new MapDbStorageFactory(files);
+        return new MapDbStorageFactory();
     }
 
     @Override
-    protected boolean failNextWrite() {
-        files.failNextWrite();
+    protected boolean usesVolume() {
         return true;
     }
 

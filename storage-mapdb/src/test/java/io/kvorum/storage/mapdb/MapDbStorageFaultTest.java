@@ -12,13 +12,16 @@ import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.Journal;
 import io.kvorum.storage.mapdb.page.PageStore;
+import io.kvorum.tck.DirectoryCopy;
+import io.kvorum.tck.FaultyVolume;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.ThreadedRuntime;
 import io.kvorum.tck.sim.RecordedMetrics;
+import io.kvorum.tck.sim.disk.SimulatedDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -35,7 +38,8 @@ final class MapDbStorageFaultTest {
     @TempDir
     Path root;
 
-    private final FaultyFiles files = new FaultyFiles(new DiskFiles());
+    private final FaultyVolume files = new FaultyVolume();
+    private Volume volume = files;
     private final RecordedBatches batches = new RecordedBatches(7);
     private ThreadedRuntime runtime;
 
@@ -63,22 +67,22 @@ final class MapDbStorageFaultTest {
     }
 
     @Test
-    void sto9_aFullDiskEndsTheInstanceAndLosesNothingThatWasFlushed() {
+    void sto9_aFailedWriteEndsTheInstanceAndLosesNothingThatWasFlushed() {
         for (int megabytes = 1; megabytes < 6; megabytes++) {
             Path directory = root.resolve("full-" + megabytes);
             RecordedBatches own = new RecordedBatches(megabytes);
             int flushed = 0;
             try (StorageBackend storage = open(directory, 1 << 20)) {
-                files.leaveSpace((megabytes << 20) + 12_345);
+                files.failWriteAfter((megabytes << 20) + 12_345);
                 while (true) {
                     storage.apply(own.next());
                     flush(storage);
                     flushed = own.last();
                 }
             } catch (CompletionException full) {
-                assertThat(full).hasMessageContaining("No space left");
+                assertThat(full).hasMessageContaining("Input/output error");
             }
-            files.leaveSpace(Long.MAX_VALUE);
+
             try (StorageBackend storage = open(directory, 1 << 20)) {
                 own.check(storage, flushed);
             }
@@ -86,7 +90,7 @@ final class MapDbStorageFaultTest {
     }
 
     @Test
-    void aDiskThatIsFullBeforeTheSwitchCostsOnlyTheRebuild() {
+    void aFailedWriteBeforeTheSwitchCostsOnlyTheRebuild() {
         try (StorageBackend storage = open(root.resolve("rebuilt"), 1 << 20)) {
             for (int i = 0; i < 20; i++) {
                 storage.apply(batches.next());
@@ -94,19 +98,18 @@ final class MapDbStorageFaultTest {
             flush(storage);
             // Only the first one has values to relocate
             storage.defragment().toCompletableFuture().join();
-            long space = 1L << 30;
-            files.leaveSpace(space);
+            long before = files.writtenBytes();
             storage.defragment().toCompletableFuture().join();
-            long needed = space - files.spaceLeft();
+            long needed = files.writtenBytes() - before;
             // In the name of the store that counts, in the last round of catching up, in the one before, in the rows
             for (long missing : new long[] {1, 100, 1_100, 20_000}) {
-                files.leaveSpace(needed - missing);
+                files.failWriteAfter(needed - missing);
                 assertThatThrownBy(
                                 () -> storage.defragment().toCompletableFuture().join())
-                        .hasMessageContaining("No space left");
+                        .hasMessageContaining("Input/output error");
                 batches.check(storage, batches.last());
             }
-            files.leaveSpace(Long.MAX_VALUE);
+
             storage.apply(batches.next());
             flush(storage);
             storage.defragment().toCompletableFuture().join();
@@ -127,7 +130,7 @@ final class MapDbStorageFaultTest {
         Random random = new Random(3);
         int reported = 0;
         for (int i = 0; i < 40; i++) {
-            Path damaged = copy(sound, "damaged-" + i);
+            Path damaged = DirectoryCopy.of(sound);
             changeByte(damaged, random);
             try (StorageBackend storage = open(damaged, 1 << 20)) {
                 batches.check(storage, batches.last());
@@ -163,7 +166,7 @@ final class MapDbStorageFaultTest {
             storage.apply(batches.next());
             flush(storage);
         }
-        Path crashed = copy(directory, "crashed");
+        Path crashed = DirectoryCopy.of(directory);
         storage.close();
         try (RandomAccessFile file = new RandomAccessFile(
                 crashed.resolve("gen-1").resolve(PageStore.JOURNAL).toFile(), "rw")) {
@@ -231,7 +234,9 @@ final class MapDbStorageFaultTest {
     }
 
     @Test
-    void sto10_theOldFileIsGivenBackWhenTheLastReadOfItIsOver() {
+    void sto10_theOldFileIsGivenBackWhenTheLastReadOfItIsOver() throws IOException {
+        // This volume deletes only closed files.
+        volume = new SimulatedDisk(new Random(1)).volume();
         Path directory = root.resolve("old");
         Path old = directory.resolve("gen-1").resolve(PageStore.DATA);
         Path rebuilt = directory.resolve("gen-2").resolve(PageStore.DATA);
@@ -245,17 +250,17 @@ final class MapDbStorageFaultTest {
             cursor.close();
             cursor.close();
             readAll(snapshot);
-            assertThat(files.isReadable(old)).isTrue();
+            assertThat(volume.exists(old)).isTrue();
             snapshot.close();
-            assertThat(files.isReadable(old)).isFalse();
+            assertThat(volume.exists(old)).isFalse();
             batches.check(storage, batches.last());
-            assertThat(files.isReadable(rebuilt)).isTrue();
+            assertThat(volume.exists(rebuilt)).isTrue();
             storage.replaceAll(batches.replacement());
-            assertThat(files.isReadable(rebuilt)).isFalse();
+            assertThat(volume.exists(rebuilt)).isFalse();
             batches.check(storage, batches.last());
         }
-        assertThat(files.isReadable(directory.resolve("gen-3").resolve(PageStore.DATA)))
-                .isFalse();
+        assertThat(volume.delete(directory.resolve("gen-3").resolve(PageStore.DATA)))
+                .isTrue();
     }
 
     private static void readAll(StorageSnapshot snapshot) {
@@ -268,7 +273,7 @@ final class MapDbStorageFaultTest {
 
     @Test
     void changesAreBoundInMemoryEvenIfNobodyFlushes() {
-        MapDbStorageFactory factory = new MapDbStorageFactory(files);
+        MapDbStorageFactory factory = new MapDbStorageFactory();
         Config config = Config.builder(factory.configKeys())
                 .set(StorageSettings.UNCOMMITTED_BYTES_MAX, 1L << 20)
                 .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 0L)
@@ -276,7 +281,8 @@ final class MapDbStorageFaultTest {
         Path directory = root.resolve("unflushed");
         runtime = new ThreadedRuntime(directory);
         try (StorageBackend storage = factory.create(
-                config, new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20))) {
+                config,
+                new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20).withVolume(volume))) {
             for (int i = 0; i < 30; i++) {
                 storage.apply(new WriteBatch()
                         .put(RecordedBatches.ROWS, StorageMeasurement.key(i), Bytes.wrap(new byte[200_000])));
@@ -301,12 +307,6 @@ final class MapDbStorageFaultTest {
         }
     }
 
-    private Path copy(Path directory, String name) throws IOException {
-        Path target = root.resolve(name);
-        new PowerLossFiles(new Random(0), Long.MAX_VALUE, true).copyRemains(directory, target);
-        return target;
-    }
-
     private static void flush(StorageBackend storage) {
         storage.flush().toCompletableFuture().join();
     }
@@ -319,7 +319,7 @@ final class MapDbStorageFaultTest {
     }
 
     private StorageBackend open(Path directory, long journalBytes, long valueFileThresholdBytes) {
-        MapDbStorageFactory factory = new MapDbStorageFactory(files);
+        MapDbStorageFactory factory = new MapDbStorageFactory();
         Config config = Config.builder(factory.configKeys())
                 .set(StorageSettings.JOURNAL_BYTES, journalBytes)
                 .set(StorageSettings.PINNED_BYTES_MAX, 1L << 20)
@@ -329,6 +329,8 @@ final class MapDbStorageFaultTest {
             runtime.close();
         }
         runtime = new ThreadedRuntime(directory);
-        return factory.create(config, new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20));
+        return factory.create(
+                config,
+                new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20).withVolume(volume));
     }
 }

@@ -3,7 +3,7 @@ package io.kvorum.storage.mapdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,12 +16,12 @@ final class ReplacedDirectoryTest {
     @Test
     void theOtherStorageStaysIntact(@TempDir Path home) throws IOException {
         Path volume = Files.createDirectory(home.resolve("volume"));
-        try (SimulatedStore other = new SimulatedStore(new DiskFiles(), volume)) {
+        try (SimulatedStore other = new SimulatedStore(Volume.local(), volume)) {
             other.put(List.of(1L));
             other.flush();
         }
         Path mountPoint = Files.createDirectory(home.resolve("storage"));
-        try (SimulatedStore hidden = new SimulatedStore(new DiskFiles(), mountPoint)) {
+        try (SimulatedStore hidden = new SimulatedStore(Volume.local(), mountPoint)) {
             Files.move(mountPoint, home.resolve("hidden"));
             Files.move(volume, mountPoint);
             assertThatThrownBy(() -> {
@@ -31,7 +31,7 @@ final class ReplacedDirectoryTest {
                     .hasStackTraceContaining("was replaced");
         }
 
-        try (SimulatedStore other = new SimulatedStore(new DiskFiles(), mountPoint)) {
+        try (SimulatedStore other = new SimulatedStore(Volume.local(), mountPoint)) {
             assertThat(other.storage.get(RecordedBatches.ROWS, StorageMeasurement.key(1)))
                     .isEqualTo(SimulatedStore.value(1));
         }

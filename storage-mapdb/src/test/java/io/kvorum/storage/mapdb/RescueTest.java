@@ -12,7 +12,7 @@ import io.kvorum.spi.storage.RescuedStorage;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.Journal;
 import io.kvorum.storage.mapdb.page.Page;
@@ -77,7 +77,7 @@ final class RescueTest {
     }
 
     private void write(int rows, boolean defragmented) {
-        try (SimulatedStore store = new SimulatedStore(new DiskFiles(), directory)) {
+        try (SimulatedStore store = new SimulatedStore(Volume.local(), directory)) {
             WriteBatch batch = new WriteBatch();
             for (int row = 0; row < rows; row++) {
                 put(
@@ -101,7 +101,7 @@ final class RescueTest {
             }
         }
         // A start ends the journal's epoch, so that recovery does not repair the damage
-        new SimulatedStore(new DiskFiles(), directory).close();
+        new SimulatedStore(Volume.local(), directory).close();
     }
 
     private void put(WriteBatch batch, Keyspace keyspace, Bytes key, Bytes value) {
@@ -116,7 +116,7 @@ final class RescueTest {
                 directory,
                 RecordedBatches.KEYSPACES,
                 1 << 20);
-        try (RescuedStorage rescued = new MapDbStorageFactory(new DiskFiles())
+        try (RescuedStorage rescued = new MapDbStorageFactory()
                 .rescue(
                         Config.builder(StorageSettings.KEYS).build(),
                         context,
@@ -164,6 +164,6 @@ final class RescueTest {
     }
 
     private Path file(String name) throws IOException {
-        return new Generations(new DiskFiles(), directory).current().resolve(name);
+        return new Generations(Volume.local(), directory).current().resolve(name);
     }
 }

@@ -13,7 +13,6 @@ import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.Page;
 import io.kvorum.storage.mapdb.page.PageStore;
@@ -71,7 +70,7 @@ final class RunningDamageTest {
     }
 
     private StorageBackend open(NodeRuntime on) {
-        MapDbStorageFactory factory = new MapDbStorageFactory(new DiskFiles());
+        MapDbStorageFactory factory = new MapDbStorageFactory();
         Config config = Config.builder(factory.configKeys())
                 .set(StorageSettings.PAGE_CACHE_BYTES, 1L << 20)
                 .set(StorageSettings.SCRUB_BYTES_PER_SECOND, 64L << 10)

@@ -8,8 +8,9 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -33,15 +34,18 @@ final class SimulatedStore implements AutoCloseable {
     final StorageBackend storage;
     private final Path directory;
 
-    SimulatedStore(StoreFiles files, Path directory) {
+    SimulatedStore(Volume files, Path directory) {
         this(files, directory, Config.builder(StorageSettings.KEYS).build());
     }
 
-    SimulatedStore(StoreFiles files, Path directory, Config config) {
+    SimulatedStore(Volume files, Path directory, Config config) {
         this.directory = directory;
         this.runtime = new SimulatedRuntime(simulation, "store", directory);
-        this.storage = new MapDbStorageFactory(files)
-                .create(config, new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20));
+        this.storage = new MapDbStorageFactory()
+                .create(
+                        config,
+                        new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20)
+                                .withVolume(Volumes.pinned(files, directory)));
     }
 
     /** Its second half repeats the first, so it compresses to half its size. */

@@ -9,7 +9,6 @@ import io.kvorum.spi.storage.Keyspace.SizeClass;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.ThreadedRuntime;
 import java.lang.management.ManagementFactory;
@@ -32,7 +31,7 @@ final class StorageMeasurement {
         int rows = Integer.parseInt(arguments[0]);
         int batchRows = Integer.parseInt(arguments[1]);
         Path directory = Files.createTempDirectory("measurement");
-        MapDbStorageFactory factory = new MapDbStorageFactory(new DiskFiles());
+        MapDbStorageFactory factory = new MapDbStorageFactory();
         Config config = Config.defaults(factory.configKeys());
         FixedStorageContext context =
                 new FixedStorageContext(new ThreadedRuntime(directory), directory, List.of(ROWS), 1 << 20);

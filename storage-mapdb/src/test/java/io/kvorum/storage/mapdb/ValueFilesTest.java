@@ -14,11 +14,11 @@ import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.JournaledVolume;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.tree.Tree;
+import io.kvorum.tck.FaultyVolume;
 import io.kvorum.tck.FixedStorageContext;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -43,7 +43,7 @@ final class ValueFilesTest {
     @TempDir
     Path directory;
 
-    private final FaultyFiles files = new FaultyFiles(new DiskFiles());
+    private final FaultyVolume files = new FaultyVolume();
 
     private static List<Long> range(long from, long count) {
         return LongStream.range(from, from + count).boxed().toList();
@@ -54,7 +54,7 @@ final class ValueFilesTest {
     }
 
     private long written() {
-        return Long.MAX_VALUE - files.spaceLeft();
+        return files.writtenBytes();
     }
 
     @Test
@@ -157,11 +157,11 @@ final class ValueFilesTest {
             store.put(rows);
             store.delete(everyFourth(rows, false));
             store.flush();
-            files.leaveSpace(100_000);
-            assertThatThrownBy(() -> store.await(store.storage.defragment())).hasMessageContaining("No space left");
+            files.failWriteAfter(100_000);
+            assertThatThrownBy(() -> store.await(store.storage.defragment()))
+                    .hasMessageContaining("Input/output error");
             assertThat(store.rows()).isEqualTo(everyFourth(rows, true));
 
-            files.leaveSpace(Long.MAX_VALUE);
             store.await(store.storage.defragment());
             assertThat(store.valueFileBytes()).isLessThan(110L * VALUE_BYTES / 2);
         }
@@ -220,7 +220,7 @@ final class ValueFilesTest {
                 .hasMessageContainingAll(first.toString(), "missing");
 
         store.runtime.onHalt(halt -> assertThat(halt.reason()).contains(first.toString()));
-        try (StorageBackend view = new MapDbStorageFactory(files)
+        try (StorageBackend view = new MapDbStorageFactory()
                         .view(DISABLED, new FixedStorageContext(store.runtime, directory, List.of(ROWS), 1 << 20))
                         .orElseThrow();
                 StorageSnapshot snapshot = view.snapshot()) {

@@ -6,7 +6,6 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.ThreadedRuntime;
 import java.io.IOException;
@@ -55,7 +54,7 @@ final class ViewTest {
     }
 
     private static MapDbStorageFactory factory() {
-        return new MapDbStorageFactory(new DiskFiles());
+        return new MapDbStorageFactory();
     }
 
     private static Config config() {

@@ -1,5 +1,6 @@
 package io.kvorum.wal.chronicle;
 
+import java.lang.reflect.Field;
 import java.util.Optional;
 
 /** What must hold in the JVM before the first Chronicle class is loaded. */
@@ -36,6 +37,22 @@ final class ChronicleEnvironment {
                         != null
                 ? Optional.empty()
                 : Optional.of("log chronicle needs the net.openhft libraries, which this build excludes; add them");
+    }
+
+    /** An error message if the JVM denies memory access through {@code sun.misc.Unsafe}, which is possible from Java 23 on. */
+    static Optional<String> deniedUnsafe() {
+        try {
+            if (Runtime.version().feature() >= 23) {
+                Class<?> unsafe = Class.forName("sun.misc.Unsafe");
+                Field instance = unsafe.getDeclaredField("theUnsafe");
+                instance.setAccessible(true);
+                unsafe.getMethod("arrayBaseOffset", Class.class).invoke(instance.get(null), byte[].class);
+            }
+            return Optional.empty();
+        } catch (ReflectiveOperationException denied) {
+            return Optional.of("log chronicle needs sun.misc.Unsafe, which this JVM denies;"
+                    + " add the JVM flag --sun-misc-unsafe-memory-access=allow");
+        }
     }
 
     /** Switches off what Chronicle does unasked: analytics, a banner, a thread that watches disks. */

@@ -2,24 +2,34 @@ package io.kvorum.wal.chronicle;
 
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.config.ConfigKey;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalOpener;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.file.Writing;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The log whose records Chronicle puts into mapped memory, where the file system allows that. */
 final class ChronicleWalFactory extends SegmentedLogFactory {
     static final String NAME = "chronicle";
 
-    ChronicleWalFactory() {
-        this(new OperatingSystemFiles());
-    }
+    static final ConfigKey<Boolean> ALWAYS_MAP = ConfigKey.bool(
+            "always-map",
+            false,
+            "Uses Chronicle Queue on any file system, not only on ext2, ext3, ext4 and tmpfs."
+                    + " A full disk can then stop the member.");
 
-    ChronicleWalFactory(SegmentFiles files) {
-        super(files);
+    private static final Logger LOG = LoggerFactory.getLogger(ChronicleWalFactory.class);
+
+    @Override
+    public List<ConfigKey<?>> configKeys() {
+        return List.of(SEGMENT_BYTES, PREALLOCATE, ALWAYS_MAP, NO_SYNCS);
     }
 
     @Override
@@ -34,7 +44,9 @@ final class ChronicleWalFactory extends SegmentedLogFactory {
 
     @Override
     public Optional<String> obstacle() {
-        return ChronicleEnvironment.missingLibraries().or(ChronicleEnvironment::missingFlags);
+        return ChronicleEnvironment.missingLibraries()
+                .or(ChronicleEnvironment::missingFlags)
+                .or(ChronicleEnvironment::deniedUnsafe);
     }
 
     @Override
@@ -43,13 +55,29 @@ final class ChronicleWalFactory extends SegmentedLogFactory {
             throw new ComponentException(missing + ", or choose --wal=" + FileWalFactory.NAME
                     + ", which needs no flags and reads the same data");
         });
+        if (config.get(ALWAYS_MAP) && !config.get(PREALLOCATE)) {
+            throw new ComponentException("--wal-chronicle-always-map needs --wal-chronicle-preallocate=true");
+        }
         ChronicleEnvironment.prepare();
         return super.create(config, context);
     }
 
-    /** Mapped memory that has no space ends the process, so there is none without preallocation. */
     @Override
-    SegmentFiles files(boolean syncs, boolean preallocates) {
-        return new OperatingSystemFiles(syncs, preallocates ? Writing.MAPPED : Writing.EACH);
+    Writing writing(Config config, Volume files, Path directory) throws IOException {
+        String reason;
+        if (!config.get(PREALLOCATE)) {
+            reason = "--wal-chronicle-preallocate is false";
+        } else if (!files.identity(directory).equals(Volume.local().identity(directory))) {
+            reason = "its volume cannot be memory-mapped";
+        } else if (files.overwritesInPlace(directory)) {
+            return Writing.MAPPED;
+        } else if (config.get(ALWAYS_MAP)) {
+            return Writing.MAPPED_AND_VERIFIED;
+        } else {
+            reason = "on this file system, a full disk could make a memory-mapped write stop the member;"
+                    + " set --wal-chronicle-always-map to accept that";
+        }
+        LOG.info("the log in {} uses system calls instead of Chronicle Queue: {}", directory, reason);
+        return Writing.EACH;
     }
 }

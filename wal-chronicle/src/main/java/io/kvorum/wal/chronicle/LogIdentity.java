@@ -1,13 +1,13 @@
 package io.kvorum.wal.chronicle;
 
 import io.kvorum.spi.NewerDataException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalCorruptionException;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.function.LongSupplier;
@@ -22,10 +22,10 @@ final class LogIdentity {
     private LogIdentity() {}
 
     /** Reads the log's identity, or gives a new log one. */
-    static long of(Path directory, SegmentFiles files, LongSupplier newIdentity) throws IOException {
+    static long of(Path directory, Volume files, LongSupplier newIdentity) throws IOException {
         Path file = directory.resolve(FILE);
-        if (Files.exists(file)) {
-            return parse(file, Files.readString(file, StandardCharsets.ISO_8859_1));
+        if (files.exists(file)) {
+            return parse(file, new String(Volumes.read(files, file), StandardCharsets.ISO_8859_1));
         }
         for (String name : files.list(directory)) {
             if (SegmentLayout.number(name).isPresent()) {
@@ -35,7 +35,7 @@ final class LogIdentity {
         long identity = newIdentity.getAsLong();
         String line = "kvorum-wal-chronicle " + RecordFormat.VERSION + " "
                 + HexFormat.of().toHexDigits(identity) + "\n";
-        files.replace(file, line.getBytes(StandardCharsets.ISO_8859_1));
+        Volumes.replace(files, file, line.getBytes(StandardCharsets.ISO_8859_1));
         return identity;
     }
 

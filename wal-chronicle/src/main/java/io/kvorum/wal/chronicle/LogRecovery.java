@@ -1,10 +1,11 @@
 package io.kvorum.wal.chronicle;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
 import io.kvorum.wal.chronicle.file.FileWindow;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import io.kvorum.wal.chronicle.record.RecordCursor;
 import io.kvorum.wal.chronicle.record.RecordFormat;
@@ -34,7 +35,7 @@ final class LogRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
     private final Path log;
-    private final SegmentFiles files;
+    private final Volume files;
     private final long logIdentity;
     private final SyncCheckpoint checkpoint;
     private final RecordVisitor replay;
@@ -50,7 +51,7 @@ final class LogRecovery {
     private long stopPosition;
     private String stopReason = "";
 
-    LogRecovery(Path log, SegmentFiles files, long logIdentity, SyncCheckpoint checkpoint, RecordVisitor replay) {
+    LogRecovery(Path log, Volume files, long logIdentity, SyncCheckpoint checkpoint, RecordVisitor replay) {
         this.log = log;
         this.files = files;
         this.logIdentity = logIdentity;
@@ -192,7 +193,7 @@ final class LogRecovery {
         for (int i = 0; i < kept.size(); i++) {
             Segment segment = kept.get(i);
             if (segment.lastLsn() > marked || i == kept.size() - 1) {
-                segment.file().force(true);
+                segment.file().sync();
             }
         }
         if (!kept.isEmpty() && lastLsn > marked) {
@@ -208,7 +209,7 @@ final class LogRecovery {
     private void trimKept() {
         for (int i = 0; i < kept.size(); i++) {
             try {
-                kept.get(i).file().trim(ends.get(i) + DocumentFrame.LENGTH_BYTES);
+                kept.get(i).file().truncate(ends.get(i) + DocumentFrame.LENGTH_BYTES);
             } catch (IOException failure) {
                 // Truncation itself can need space, if the file shares its blocks. The next start tries again.
                 LOG.info("cannot free the unused space of log segment {}: {}", kept.get(i), failure.getMessage());
@@ -224,7 +225,7 @@ final class LogRecovery {
                 LOG.warn("dropping segment {}: none of its records was ever synced", segment.directory());
             }
             segment.close();
-            files.delete(segment.directory());
+            Volumes.deleteRecursively(files, segment.directory());
         }
         if (!dropped.isEmpty()) {
             files.syncDirectory(log);

@@ -1,16 +1,15 @@
 package io.kvorum.wal.chronicle;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.wal.chronicle.file.FileWindow;
-import io.kvorum.wal.chronicle.file.SegmentFile;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import io.kvorum.wal.chronicle.record.IntactRecords;
 import io.kvorum.wal.chronicle.record.LostIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,40 +20,40 @@ import java.util.OptionalLong;
  * of earlier segments from its first LSN on.
  */
 final class LogRescue {
-    private final SegmentFiles files;
+    private final Volume files;
     private final ByteBuffer buffer = FileWindow.newBuffer();
 
-    LogRescue(SegmentFiles files) {
+    LogRescue(Volume files) {
         this.files = files;
     }
 
     /** @param numbers of the segments, ascending */
     void handOver(Path log, List<Long> numbers, RecordVisitor visitor) throws IOException {
-        List<SegmentFile> segments = new ArrayList<>();
+        List<VolumeFile> segments = new ArrayList<>();
         try {
             for (long number : numbers) {
                 Path file = SegmentLayout.file(SegmentLayout.directory(log, number));
-                if (Files.exists(file)) {
-                    segments.add(files.open(file));
+                if (files.exists(file)) {
+                    segments.add(files.open(file, Volume.Mode.READ));
                 }
             }
             if (!segments.isEmpty()) {
                 handOver(segments, identity(log, segments), visitor);
             }
         } finally {
-            for (SegmentFile segment : segments) {
+            for (VolumeFile segment : segments) {
                 segment.close();
             }
         }
     }
 
-    private long identity(Path log, List<SegmentFile> segments) throws IOException {
+    private long identity(Path log, List<VolumeFile> segments) throws IOException {
         try {
             return LogIdentity.of(log, files, () -> {
                 throw new IllegalStateException("a log with segments has an identity");
             });
         } catch (WalCorruptionException lost) {
-            for (SegmentFile segment : segments) {
+            for (VolumeFile segment : segments) {
                 OptionalLong found = LostIdentity.find(new FileWindow(segment, buffer));
                 if (found.isPresent()) {
                     return found.getAsLong();
@@ -64,7 +63,7 @@ final class LogRescue {
         }
     }
 
-    private void handOver(List<SegmentFile> segments, long identity, RecordVisitor visitor) throws IOException {
+    private void handOver(List<VolumeFile> segments, long identity, RecordVisitor visitor) throws IOException {
         long[] ends = new long[segments.size()];
         long end = Long.MAX_VALUE;
         for (int i = segments.size() - 1; i >= 0; i--) {
@@ -85,7 +84,7 @@ final class LogRescue {
         }
     }
 
-    private IntactRecords records(SegmentFile segment, long identity) throws IOException {
+    private IntactRecords records(VolumeFile segment, long identity) throws IOException {
         return new IntactRecords(new FileWindow(segment, buffer), identity);
     }
 }

@@ -2,6 +2,7 @@ package io.kvorum.wal.chronicle;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.SpaceState;
 import io.kvorum.spi.wal.WalFailedException;
@@ -9,8 +10,6 @@ import io.kvorum.spi.wal.WalFullException;
 import io.kvorum.spi.wal.WalLimits;
 import io.kvorum.spi.wal.WriteAheadLog;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
-import io.kvorum.wal.chronicle.file.LogLock;
-import io.kvorum.wal.chronicle.file.NoSpaceException;
 import io.kvorum.wal.chronicle.record.RecordEncoder;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import io.kvorum.wal.chronicle.segment.LogSpace;
@@ -20,6 +19,7 @@ import io.kvorum.wal.chronicle.segment.Segment;
 import io.kvorum.wal.chronicle.segment.SegmentList;
 import io.kvorum.wal.chronicle.segment.SegmentSizes;
 import io.kvorum.wal.chronicle.segment.SegmentSupply;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class SegmentedLog implements WriteAheadLog {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedLog.class);
 
     private final Path directory;
-    private final LogLock lock;
+    private final Closeable lock;
     private final SegmentList segments;
     private final SyncCheckpoint checkpoint;
     private final SegmentSupply supply;
@@ -63,7 +63,7 @@ final class SegmentedLog implements WriteAheadLog {
 
     SegmentedLog(
             Path directory,
-            LogLock lock,
+            Closeable lock,
             SegmentList segments,
             SyncCheckpoint checkpoint,
             SegmentSupply supply,
@@ -114,7 +114,7 @@ final class SegmentedLog implements WriteAheadLog {
             long document =
                     encoder.append(active.appender(), RecordFormat.KIND_RECORD, type, lsn, durableLsn, length, payload);
             activeSegment.added(lsn, document - DocumentFrame.LENGTH_BYTES);
-        } catch (NoSpaceException lack) {
+        } catch (VolumeFullException lack) {
             throw full(lack);
         } catch (Throwable cause) {
             throw fail("cannot append to the log in " + directory, cause);
@@ -132,7 +132,7 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     /** A segment has its space, but not every file system writes there without taking more. */
-    private WalFullException full(NoSpaceException lack) {
+    private WalFullException full(VolumeFullException lack) {
         recordsLack = true;
         space.reportRecords(SpaceState.LOW);
         return new WalFullException("no space for a record in " + directory + ": " + lack.getMessage());
@@ -165,7 +165,7 @@ final class SegmentedLog implements WriteAheadLog {
         long firstLsn = appendedLsn + 1;
         try {
             encoder.append(next.appender(), RecordFormat.KIND_SEGMENT_HEAD, (byte) 0, firstLsn, durableLsn, 0);
-        } catch (NoSpaceException lack) {
+        } catch (VolumeFullException lack) {
             supply.giveBack(next);
             throw full(lack);
         }

@@ -4,11 +4,15 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.config.SizeBound;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
+import io.kvorum.wal.chronicle.file.Writing;
 import io.kvorum.wal.chronicle.segment.SegmentSizes;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,15 +37,8 @@ abstract class SegmentedLogFactory implements WalFactory {
                     "Disables fsync of the write-ahead log. Faster, but a power failure loses data. For tests only.")
             .withPlainName();
 
-    /** File access with syncs and preallocation enabled; tests inject faults here. */
-    private final SegmentFiles files;
-
-    SegmentedLogFactory(SegmentFiles files) {
-        this.files = files;
-    }
-
-    /** File access for settings that disable syncs or preallocation. */
-    abstract SegmentFiles files(boolean syncs, boolean preallocates);
+    /** Chooses how to write segments, once the directory exists. */
+    abstract Writing writing(Config config, Volume files, Path directory) throws IOException;
 
     @Override
     public List<ConfigKey<?>> configKeys() {
@@ -63,9 +60,7 @@ abstract class SegmentedLogFactory implements WalFactory {
                     + " because records of " + context.recordBytesRequired() + " bytes must fit, but is "
                     + sizes.segmentBytes());
         }
-        boolean syncs = !config.get(NO_SYNCS);
-        boolean preallocates = config.get(PREALLOCATE);
-        SegmentFiles used = syncs && preallocates ? files : files(syncs, preallocates);
-        return new SegmentedLogOpener(context, sizes, used.pinnedTo(context.directory()));
+        Volume files = config.get(NO_SYNCS) ? Volumes.withoutSyncs(context.volume(), path -> true) : context.volume();
+        return new SegmentedLogOpener(context, sizes, files, () -> writing(config, files, context.directory()));
     }
 }

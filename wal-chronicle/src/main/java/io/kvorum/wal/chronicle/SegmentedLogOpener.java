@@ -1,14 +1,16 @@
 package io.kvorum.wal.chronicle;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeLockedException;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.spi.wal.WriteAheadLog;
-import io.kvorum.wal.chronicle.file.LogLock;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
+import io.kvorum.wal.chronicle.file.FileSystemKind;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
-import io.kvorum.wal.chronicle.file.UnchangedSegments;
+import io.kvorum.wal.chronicle.file.Writing;
 import io.kvorum.wal.chronicle.record.RecordEncoder;
 import io.kvorum.wal.chronicle.segment.LogSpace;
 import io.kvorum.wal.chronicle.segment.RecordReader;
@@ -17,8 +19,8 @@ import io.kvorum.wal.chronicle.segment.SegmentList;
 import io.kvorum.wal.chronicle.segment.SegmentMaker;
 import io.kvorum.wal.chronicle.segment.SegmentSizes;
 import io.kvorum.wal.chronicle.segment.SegmentSupply;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,27 +29,38 @@ import java.util.List;
 final class SegmentedLogOpener implements WalOpener {
     private final WalContext context;
     private final SegmentSizes sizes;
-    private final SegmentFiles files;
+    private final Volume files;
+    private final WritingChoice writing;
 
-    SegmentedLogOpener(WalContext context, SegmentSizes sizes, SegmentFiles files) {
+    interface WritingChoice {
+        Writing choose() throws IOException;
+    }
+
+    SegmentedLogOpener(WalContext context, SegmentSizes sizes, Volume files, WritingChoice writing) {
         this.context = context;
         this.sizes = sizes;
         this.files = files;
+        this.writing = writing;
     }
 
     @Override
     public WriteAheadLog open(RecordVisitor replay) {
         Path directory = context.directory();
         try {
-            files.createDirectory(directory);
-            files.preferInPlace(directory);
-            LogLock lock = LogLock.take(directory, files);
+            Volumes.createDirectoryDurably(files, directory);
+            FileSystemKind.preferInPlace(directory);
+            Closeable lock = files.lock(directory.resolve("LOCK"), false);
             try {
                 return open(directory, lock, replay);
             } catch (Throwable failure) {
                 lock.close();
                 throw failure;
             }
+        } catch (VolumeLockedException locked) {
+            throw new ComponentException(
+                    "the log in " + directory + " is in use by the process with pid " + locked.processId()
+                            + "; stop it first, or choose another directory with --wal-dir",
+                    locked);
         } catch (IOException failure) {
             throw new ComponentException("cannot open the log in " + directory + ": " + failure, failure);
         }
@@ -56,8 +69,8 @@ final class SegmentedLogOpener implements WalOpener {
     @Override
     public boolean view(RecordVisitor records) {
         Path directory = context.directory();
-        SegmentFiles unchanged = new UnchangedSegments();
-        if (!Files.exists(directory)) {
+        Volume unchanged = Volumes.readOnly(files);
+        if (!files.exists(directory)) {
             return true;
         }
         try {
@@ -76,23 +89,24 @@ final class SegmentedLogOpener implements WalOpener {
     @Override
     public boolean rescue(RecordVisitor records) {
         Path directory = context.directory();
-        SegmentFiles unchanged = new UnchangedSegments();
+        Volume unchanged = Volumes.readOnly(files);
         try {
-            new LogRescue(unchanged).handOver(directory, segmentNumbers(directory, unchanged), records);
+            new LogRescue(unchanged).handOver(directory, segmentNumbers(directory), records);
             return true;
         } catch (IOException failure) {
             throw new ComponentException("cannot read the log in " + directory + ": " + failure, failure);
         }
     }
 
-    private WriteAheadLog open(Path directory, LogLock lock, RecordVisitor replay) throws IOException {
+    private WriteAheadLog open(Path directory, Closeable lock, RecordVisitor replay) throws IOException {
         long identity = LogIdentity.of(
                 directory, files, () -> context.runtime().secureRandom().nextLong());
         SyncCheckpoint checkpoint = SyncCheckpoint.read(directory, files, identity);
         List<Long> numbers = segmentNumbers(directory);
         long nextNumber = Math.max(checkpoint.segment(), numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1)) + 1;
         LogSpace space = new LogSpace();
-        SegmentMaker maker = new SegmentMaker(directory, files, sizes.preallocate(), identity, nextNumber);
+        SegmentMaker maker =
+                new SegmentMaker(directory, files, writing.choose(), sizes.preallocate(), identity, nextNumber);
         SegmentSupply supply = new SegmentSupply(maker, sizes, files, directory, space, context.runtime());
         supply.request();
         try {
@@ -118,10 +132,7 @@ final class SegmentedLogOpener implements WalOpener {
     }
 
     private List<Long> segmentNumbers(Path directory) throws IOException {
-        return segmentNumbers(directory, files);
-    }
 
-    private static List<Long> segmentNumbers(Path directory, SegmentFiles files) throws IOException {
         List<Long> numbers = new ArrayList<>();
         for (String name : files.list(directory)) {
             SegmentLayout.number(name).ifPresent(numbers::add);

@@ -1,15 +1,15 @@
 package io.kvorum.wal.chronicle;
 
 import io.kvorum.spi.NewerDataException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.wal.chronicle.file.LackOfSpace;
-import io.kvorum.wal.chronicle.file.SegmentFile;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
@@ -35,22 +35,22 @@ final class SyncCheckpoint {
     private static final int BYTES = CHECKSUM_AT + Integer.BYTES;
 
     private final Path file;
-    private final SegmentFiles files;
+    private final Volume files;
     private final long logIdentity;
     private long segment;
     private long lsn;
 
-    private SyncCheckpoint(Path file, SegmentFiles files, long logIdentity) {
+    private SyncCheckpoint(Path file, Volume files, long logIdentity) {
         this.file = file;
         this.files = files;
         this.logIdentity = logIdentity;
     }
 
     /** @throws WalCorruptionException if the file exists and is damaged */
-    static SyncCheckpoint read(Path log, SegmentFiles files, long logIdentity) throws IOException {
+    static SyncCheckpoint read(Path log, Volume files, long logIdentity) throws IOException {
         SyncCheckpoint checkpoint = new SyncCheckpoint(log.resolve(FILE), files, logIdentity);
         try {
-            checkpoint.decode(Files.readAllBytes(checkpoint.file));
+            checkpoint.decode(Volumes.read(files, checkpoint.file));
         } catch (NoSuchFileException absent) {
             LOG.debug("the log in {} is new, or was written by an earlier release", log);
         }
@@ -91,14 +91,14 @@ final class SyncCheckpoint {
      */
     private void write(byte[] content) throws IOException {
         if (segment == 0) {
-            files.replace(file, content);
+            Volumes.replace(files, file, content);
             return;
         }
-        try (SegmentFile existing = files.open(file)) {
+        try (VolumeFile existing = files.open(file, Volume.Mode.WRITE)) {
             existing.write(ByteBuffer.wrap(content), 0);
-            existing.force(false);
+            existing.sync();
         } catch (NoSuchFileException deleted) {
-            files.replace(file, content);
+            Volumes.replace(files, file, content);
         }
     }
 

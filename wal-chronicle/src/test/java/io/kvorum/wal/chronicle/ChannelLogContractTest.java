@@ -1,13 +1,18 @@
 package io.kvorum.wal.chronicle;
 
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
-import io.kvorum.wal.chronicle.file.Writing;
+import io.kvorum.spi.volume.VolumeDecorator;
+import io.kvorum.spi.wal.WalFactory;
+import java.nio.file.Path;
 
 /** The same rules where the file system does not write in place, so that each record is written by a call. */
 final class ChannelLogContractTest extends ChronicleLogContractTest {
     @Override
-    SegmentFiles real() {
-        return new OperatingSystemFiles(true, Writing.EACH);
+    protected WalFactory factory() {
+        return LogKind.CHRONICLE.factory(volume -> new VolumeDecorator(volume) {
+            @Override
+            public boolean overwritesInPlace(Path directory) {
+                return false;
+            }
+        });
     }
 }

@@ -3,8 +3,6 @@ package io.kvorum.wal.chronicle;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.tck.wal.WriteAheadLogContract;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,20 +12,9 @@ import java.util.Optional;
 class ChronicleLogContractTest extends WriteAheadLogContract {
     private static final long SEGMENT_BYTES = 512 << 10;
 
-    private final FaultyFiles files = new FaultyFiles(real());
-
-    /** What is below the faults. */
-    SegmentFiles real() {
-        return new OperatingSystemFiles();
-    }
-
-    WalFactory factory(SegmentFiles files) {
-        return new ChronicleWalFactory(files);
-    }
-
     @Override
     protected WalFactory factory() {
-        return factory(files);
+        return new ChronicleWalFactory();
     }
 
     @Override
@@ -48,26 +35,8 @@ class ChronicleLogContractTest extends WriteAheadLogContract {
     }
 
     @Override
-    protected boolean failNextSync() {
-        files.failForce = true;
+    protected boolean usesVolume() {
         return true;
-    }
-
-    @Override
-    protected boolean failNextAppend() {
-        files.failAppend = true;
-        return true;
-    }
-
-    @Override
-    protected boolean exhaustSpace() {
-        files.noSpace = true;
-        return true;
-    }
-
-    @Override
-    protected void restoreSpace() {
-        files.noSpace = false;
     }
 
     @Override

@@ -3,10 +3,17 @@ package io.kvorum.wal.chronicle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.NewerDataException;
-import io.kvorum.wal.chronicle.file.SegmentAppender;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.wal.WriteAheadLog;
+import io.kvorum.tck.FaultyVolume;
+import io.kvorum.tck.sim.SimulatedRuntime;
+import io.kvorum.tck.sim.Simulation;
+import io.kvorum.tck.sim.disk.SimulatedDisk;
+import io.kvorum.wal.chronicle.file.SegmentLayout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,8 +23,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -85,17 +94,17 @@ final class DirectoryTest {
         Thread closer = new Thread(() -> opened.get().close(), "closer");
         CountDownLatch deleting = new CountDownLatch(1);
         AtomicBoolean deletedAfterwards = new AtomicBoolean();
-        SegmentFiles files = new FaultyFiles() {
+        Volume files = new FaultyVolume() {
             @Override
-            public void delete(Path segmentDirectory) throws IOException {
-                if (Thread.currentThread() != closer) {
+            public boolean delete(Path path) throws IOException {
+                if (Thread.currentThread() != closer && path.endsWith(SegmentLayout.SEGMENT_FILE)) {
                     deleting.countDown();
                     while (!isHeldUpByThisThread(closer) && closer.getState() != Thread.State.TERMINATED) {
                         Thread.onSpinWait();
                     }
                     deletedAfterwards.set(closer.getState() == Thread.State.TERMINATED);
                 }
-                super.delete(segmentDirectory);
+                return super.delete(path);
             }
         };
         opened.set(TestLog.open(directory, files));
@@ -105,6 +114,30 @@ final class DirectoryTest {
         closer.start();
         closer.join();
         assertThat(deletedAfterwards).isFalse();
+    }
+
+    @Test
+    void wal9_aSegmentThatCannotBeDeletedYetLeavesNoHole() throws IOException {
+        Volume files = new SimulatedDisk(new SplittableRandom(1)).volume();
+        SimulatedRuntime runtime = new SimulatedRuntime(new Simulation(1), "log", directory);
+        WriteAheadLog log = TestLog.opener(
+                        directory, LogKind.FILE.factory(ignored -> files), TestLog.SEGMENT_BYTES, runtime)
+                .open((lsn, type, payload) -> {});
+        for (int i = 0; i < 20; i++) {
+            log.append((byte) 1, Bytes.wrap(new byte[100_000]));
+        }
+        Path second = SegmentLayout.directory(directory, 2);
+        VolumeFile otherProgram = files.open(SegmentLayout.file(second), Volume.Mode.READ);
+
+        log.read(1, 1, 1, (lsn, type, payload) -> {
+            log.releaseBefore(log.sync());
+            runtime.simulation().runFor(Duration.ofSeconds(1));
+        });
+        runtime.simulation().runFor(Duration.ofSeconds(1));
+
+        assertThat(files.exists(SegmentLayout.directory(directory, 1))).isFalse();
+        assertThat(files.exists(SegmentLayout.directory(directory, 3))).isTrue();
+        otherProgram.close();
     }
 
     private static boolean isHeldUpByThisThread(Thread other) {
@@ -133,17 +166,17 @@ final class DirectoryTest {
     @Test
     void aSegmentIsItsOwnersBeforeChroniclePutsFilesIntoIt() throws Exception {
         Queue<String> seen = new ConcurrentLinkedQueue<>();
-        SegmentFiles files = new FaultyFiles() {
+        Volume files = new FaultyVolume() {
             @Override
-            public SegmentAppender appender(Path segmentDirectory, long segmentBytes) throws IOException {
-                seen.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(segmentDirectory)));
-                return super.appender(segmentDirectory, segmentBytes);
+            public void createDirectory(Path created) throws IOException {
+                super.createDirectory(created);
+                seen.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(created)));
             }
         };
         try (TestLog log = TestLog.open(directory, files)) {
             log.append("a");
         }
-        assertThat(seen).isNotEmpty().containsOnly("rwx------");
+        assertThat(seen).hasSizeGreaterThan(1).containsOnly("rwx------");
     }
 
     @Test

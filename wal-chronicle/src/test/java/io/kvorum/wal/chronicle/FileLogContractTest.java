@@ -2,9 +2,6 @@ package io.kvorum.wal.chronicle;
 
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
-import io.kvorum.wal.chronicle.file.Writing;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,13 +9,8 @@ import java.util.List;
 /** The same rules where records are gathered and written by calls. */
 final class FileLogContractTest extends ChronicleLogContractTest {
     @Override
-    SegmentFiles real() {
-        return new OperatingSystemFiles(true, Writing.GATHERED);
-    }
-
-    @Override
-    WalFactory factory(SegmentFiles files) {
-        return new FileWalFactory(files);
+    protected WalFactory factory() {
+        return new FileWalFactory();
     }
 
     /** What was not synced is not in the file, unless the crash came while it was written: then its beginning may be. */

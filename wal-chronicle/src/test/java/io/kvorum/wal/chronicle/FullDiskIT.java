@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.spi.wal.WalFullException;
 import io.kvorum.spi.wal.WriteAheadLog;
-import io.kvorum.wal.chronicle.file.NoSpaceException;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
+import io.kvorum.wal.chronicle.file.Preallocation;
+import io.kvorum.wal.chronicle.file.Writing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,9 +75,20 @@ final class FullDiskIT {
     void wal8_noSpaceForTheFirstBytesOfASegmentIsAnErrorAndNotTheEndOfTheProcess() throws Exception {
         Path segment = Files.createDirectory(disk.resolve("segment"));
         fill(disk.resolve("ballast"));
-        OperatingSystemFiles files = new OperatingSystemFiles();
-        assertThatThrownBy(() -> files.appender(segment, TestLog.SEGMENT_BYTES)).isInstanceOf(NoSpaceException.class);
+        Volume files = Volume.local();
+        assertThatThrownBy(() -> Writing.MAPPED.appender(files, segment, TestLog.SEGMENT_BYTES))
+                .isInstanceOf(VolumeFullException.class);
         assertThat(files.list(segment)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFileSystemThatReportsNoSizeIsNotFull(LogKind kind) throws Exception {
+        unmount();
+        assertThat(run("mount", "-t", "ramfs", "ramfs", disk.toString())).isTrue();
+        try (TestLog log = TestLog.open(disk.resolve("wal"), kind)) {
+            assertThat(log.append("a").fillSegment().sync().read(1)).startsWith("a");
+        }
     }
 
     private static long appendUntilFull(WriteAheadLog log) {
@@ -88,9 +102,8 @@ final class FullDiskIT {
     }
 
     private static void fill(Path file) {
-        try {
-            new OperatingSystemFiles().create(file);
-            new OperatingSystemFiles().allocate(file, 0, 1L << 30);
+        try (VolumeFile ballast = Volume.local().open(file, Volume.Mode.CREATE)) {
+            Preallocation.fill(ballast, 0, 1L << 30);
         } catch (IOException full) {
             assertThat(full).hasMessageContaining("No space left");
         }

@@ -1,25 +1,31 @@
 package io.kvorum.wal.chronicle;
 
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
-import io.kvorum.wal.chronicle.file.Writing;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.wal.WalContext;
+import io.kvorum.spi.wal.WalFactory;
+import io.kvorum.spi.wal.WalFactoryDecorator;
+import io.kvorum.spi.wal.WalOpener;
+import io.kvorum.tck.FixedWalContext;
+import java.util.function.UnaryOperator;
 
 /** The logs of this module. */
 enum LogKind {
-    CHRONICLE(Writing.MAPPED),
-    FILE(Writing.GATHERED);
-
-    private final Writing writing;
-
-    LogKind(Writing writing) {
-        this.writing = writing;
-    }
+    CHRONICLE,
+    FILE;
 
     SegmentedLogFactory factory() {
-        return factory(new OperatingSystemFiles(true, writing));
+        return this == CHRONICLE ? new ChronicleWalFactory() : new FileWalFactory();
     }
 
-    SegmentedLogFactory factory(SegmentFiles files) {
-        return this == CHRONICLE ? new ChronicleWalFactory(files) : new FileWalFactory(files);
+    /** A factory that replaces the volume of its context. */
+    WalFactory factory(UnaryOperator<Volume> change) {
+        return new WalFactoryDecorator(factory()) {
+            @Override
+            public WalOpener create(Config config, WalContext context) {
+                var same = new FixedWalContext(context.runtime(), context.directory(), context.recordBytesRequired());
+                return super.create(config, same.withVolume(change.apply(context.volume())));
+            }
+        };
     }
 }

@@ -1,8 +1,10 @@
 package io.kvorum.wal.chronicle;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.wal.WriteAheadLog;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
+import io.kvorum.wal.chronicle.file.Preallocation;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -161,8 +163,9 @@ final class LogMeasurements {
         }
         double plain;
         Path file = root.resolve("plain-" + outstanding + "-" + round);
-        new OperatingSystemFiles().create(file);
-        new OperatingSystemFiles().allocate(file, 0, 16 * SEGMENT_BYTES);
+        try (VolumeFile created = Volume.local().open(file, Volume.Mode.CREATE)) {
+            Preallocation.fill(created, 0, 16 * SEGMENT_BYTES);
+        }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
             PlainFile target = new PlainFile(channel);
@@ -201,7 +204,7 @@ final class LogMeasurements {
     }
 
     private static TestLog open(Path directory) {
-        return TestLog.open(directory, new OperatingSystemFiles(), SEGMENT_BYTES, (lsn, type, payload) -> {});
+        return TestLog.open(directory, Volume.local(), SEGMENT_BYTES, (lsn, type, payload) -> {});
     }
 
     /** The simplest log there can be: header, checksum and payload by one write. */

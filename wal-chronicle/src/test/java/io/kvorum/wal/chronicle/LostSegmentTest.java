@@ -3,16 +3,18 @@ package io.kvorum.wal.chronicle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.tck.DirectoryCopy;
-import io.kvorum.wal.chronicle.file.NoSpaceException;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
+import io.kvorum.tck.FaultyVolume;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
-import io.kvorum.wal.chronicle.file.Writing;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +45,7 @@ final class LostSegmentTest {
             log.append("a").sync().fillSegment().sync();
         }
         Path newest = newestSegment();
-        new OperatingSystemFiles().delete(newest);
+        Volumes.deleteRecursively(Volume.local(), newest);
 
         assertRefused(newest);
         assertRefused(newest);
@@ -53,7 +55,7 @@ final class LostSegmentTest {
     void wal5_aLogWithoutAnySegmentIsNotTakenForANewOne() throws IOException {
         write("a");
         Path only = newestSegment();
-        new OperatingSystemFiles().delete(only);
+        Volumes.deleteRecursively(Volume.local(), only);
 
         assertRefused(only);
     }
@@ -63,21 +65,21 @@ final class LostSegmentTest {
     void wal4_aCrashAtAnyStepOfCreatingASegmentIsRecovered(LogKind kind) throws IOException {
         write("a");
         List<Path> crashes = new ArrayList<>();
-        SegmentFiles real = new OperatingSystemFiles(true, kind == LogKind.FILE ? Writing.GATHERED : Writing.MAPPED);
-        SegmentFiles copying = (SegmentFiles) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {SegmentFiles.class}, (proxy, method, arguments) -> {
+        Volume real = Volume.local();
+        Volume copying = (Volume) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Volume.class}, (proxy, method, arguments) -> {
                     synchronized (crashes) {
                         try {
                             Object result = method.invoke(real, arguments);
                             crashes.add(DirectoryCopy.of(directory()));
-                            return result instanceof SegmentFiles ? proxy : result;
+                            return result;
                         } catch (InvocationTargetException failure) {
                             throw failure.getCause();
                         }
                     }
                 });
-        try (TestLog log =
-                TestLog.open(directory(), kind.factory(copying), TestLog.SEGMENT_BYTES, (lsn, type, payload) -> {})) {
+        try (TestLog log = TestLog.open(
+                directory(), kind.factory(ignored -> copying), TestLog.SEGMENT_BYTES, (lsn, type, payload) -> {})) {
             log.append("b");
         }
 
@@ -109,7 +111,7 @@ final class LostSegmentTest {
         Path released = newestSegment();
         byte[] stale = Files.readAllBytes(checkpoint());
         write("b");
-        new OperatingSystemFiles().delete(released);
+        Volumes.deleteRecursively(Volume.local(), released);
         Files.write(checkpoint(), stale);
 
         assertReplays("b");
@@ -133,13 +135,14 @@ final class LostSegmentTest {
         write("a");
         Files.deleteIfExists(checkpoint());
         AtomicBoolean full = new AtomicBoolean(true);
-        SegmentFiles files = new FaultyFiles() {
+        Volume files = new FaultyVolume() {
             @Override
-            public void replace(Path file, byte[] content) throws IOException {
-                if (full.get()) {
-                    throw new NoSpaceException("No space left on device");
+            protected synchronized void write(Path path, VolumeFile file, ByteBuffer source, long position)
+                    throws IOException {
+                if (full.get() && directory().equals(path.getParent())) {
+                    throw new VolumeFullException("No space left on device");
                 }
-                super.replace(file, content);
+                file.write(source, position);
             }
         };
 

@@ -3,9 +3,12 @@ package io.kvorum.wal.chronicle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.spi.Bytes;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.Writing;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
+import io.kvorum.tck.FaultyVolume;
+import io.kvorum.wal.chronicle.file.SegmentLayout;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,20 +29,20 @@ final class PreallocationTest {
     @CsvSource({"12000, 10, 3, false", "12000, 10, 1, true", "12000, 1, 3, true", "300, 400, 3, true"})
     void onlyBulkWritesOnARoomyDiskSkipPreallocation(int recordBytes, int perSync, long free, boolean preallocated) {
         AtomicInteger allocations = new AtomicInteger();
-        FaultyFiles files = new FaultyFiles(new OperatingSystemFiles(false, Writing.MAPPED)) {
+        FaultyVolume files = new FaultyVolume() {
             @Override
-            public void allocate(Path file, long used, long bytes) throws IOException {
-                allocations.incrementAndGet();
-                super.allocate(file, used, bytes);
-            }
-
-            @Override
-            public long usableBytes(Path log) {
-                return free << 30;
+            protected synchronized void write(Path path, VolumeFile file, ByteBuffer source, long position)
+                    throws IOException {
+                if (position + source.remaining() == TestLog.SEGMENT_BYTES
+                        && path.endsWith(SegmentLayout.SEGMENT_FILE)) {
+                    allocations.incrementAndGet();
+                }
+                file.write(source, position);
             }
         };
+        files.setFreeBytes(free << 30);
         int records = (int) (SEGMENTS * TestLog.SEGMENT_BYTES / recordBytes);
-        try (TestLog log = TestLog.open(directory.resolve("wal"), files)) {
+        try (TestLog log = TestLog.open(directory.resolve("wal"), Volumes.withoutSyncs(files, path -> true))) {
             for (int i = 1; i <= records; i++) {
                 log.log().append((byte) 1, Bytes.wrap(new byte[recordBytes]));
                 if (i % perSync == 0) {

@@ -3,12 +3,15 @@ package io.kvorum.wal.chronicle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.WalCorruptionException;
+import io.kvorum.tck.FaultyVolume;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
 import io.kvorum.wal.chronicle.file.FileWindow;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFile;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
+import io.kvorum.wal.chronicle.file.Writing;
 import io.kvorum.wal.chronicle.record.DurableMark;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.io.IOException;
@@ -174,16 +177,15 @@ final class RecoveryRulesTest {
         try (TestLog log = TestLog.open(directory)) {
             log.append("a").sync();
         }
-        OperatingSystemFiles files = new OperatingSystemFiles();
+        Volume files = Volume.local();
         Path empty = SegmentLayout.directory(directory, 100);
         files.createDirectory(empty);
         Path zeros = SegmentLayout.directory(directory, 101);
         files.createDirectory(zeros);
-        files.create(SegmentLayout.file(zeros));
-        files.allocate(SegmentLayout.file(zeros), 0, 100_000);
+        Files.write(SegmentLayout.file(zeros), new byte[100_000]);
         Path begun = SegmentLayout.directory(directory, 102);
         files.createDirectory(begun);
-        files.appender(begun, TestLog.SEGMENT_BYTES).close();
+        Writing.MAPPED.appender(files, begun, TestLog.SEGMENT_BYTES).close();
         assertReplays("a");
         assertThat(empty).doesNotExist();
         assertThat(zeros).doesNotExist();
@@ -221,8 +223,9 @@ final class RecoveryRulesTest {
         try (TestLog log = TestLog.open(directory)) {
             log.append("a").fillSegment();
         }
-        FaultyFiles files = new FaultyFiles();
-        files.failForce = true;
+        FaultyVolume files = new FaultyVolume();
+        files.affectOnlyThisThread();
+        files.failNextSync();
         assertThatThrownBy(() -> TestLog.open(directory, files)).hasMessageContaining("Input/output error");
         try (TestLog log = TestLog.open(directory)) {
             assertThat(log.replayed()).startsWith("a");
@@ -269,7 +272,7 @@ final class RecoveryRulesTest {
 
     /** Position of the header of a segment's identity: behind Chronicle's header and indexes. */
     private long identity() {
-        try (SegmentFile file = new OperatingSystemFiles().open(segmentFile(0))) {
+        try (VolumeFile file = Volume.local().open(segmentFile(0), Volume.Mode.WRITE)) {
             FileWindow window = new FileWindow(file, FileWindow.newBuffer());
             long position = 0;
             while (true) {
@@ -290,6 +293,6 @@ final class RecoveryRulesTest {
     }
 
     private static void deleteSegment(Path segment) throws IOException {
-        new OperatingSystemFiles().delete(segment);
+        Volumes.deleteRecursively(Volume.local(), segment);
     }
 }

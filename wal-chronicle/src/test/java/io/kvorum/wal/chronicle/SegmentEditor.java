@@ -1,8 +1,8 @@
 package io.kvorum.wal.chronicle;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.wal.chronicle.file.FileWindow;
-import io.kvorum.wal.chronicle.file.OperatingSystemFiles;
-import io.kvorum.wal.chronicle.file.SegmentFile;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import io.kvorum.wal.chronicle.record.RecordCursor;
 import io.kvorum.wal.chronicle.record.RecordFormat;
@@ -48,10 +48,10 @@ final class SegmentEditor {
     List<Place> records() {
         List<Place> places = new ArrayList<>();
         try {
-            long identity = LogIdentity.of(log, new OperatingSystemFiles(), () -> 0);
+            long identity = LogIdentity.of(log, Volume.local(), () -> 0);
             for (Path segment : segments()) {
                 Path path = SegmentLayout.file(segment);
-                try (SegmentFile file = new OperatingSystemFiles().open(path)) {
+                try (VolumeFile file = Volume.local().open(path, Volume.Mode.WRITE)) {
                     RecordCursor cursor = new RecordCursor(new FileWindow(file, FileWindow.newBuffer()), identity, 0);
                     while (cursor.next()) {
                         if (cursor.kind() == RecordFormat.KIND_RECORD) {

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeDecorator;
 import io.kvorum.spi.wal.SpaceState;
 import io.kvorum.spi.wal.WalFullException;
 import io.kvorum.spi.wal.WriteAheadLog;
+import io.kvorum.tck.FaultyVolume;
+import io.kvorum.tck.sim.disk.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -25,7 +30,7 @@ final class SpaceTest {
     @TempDir
     private Path temporary;
 
-    private final FaultyFiles files = new FaultyFiles();
+    private final FaultyVolume files = new FaultyVolume();
     private final BlockingQueue<SpaceState> heard = new LinkedBlockingQueue<>();
     private Path directory;
 
@@ -39,13 +44,13 @@ final class SpaceTest {
         try (TestLog log = TestLog.open(directory, files)) {
             log.append("a", "b").sync();
         }
-        files.noSpace = true;
+        files.setFreeBytes(4096);
         try (TestLog log = TestLog.open(directory, files)) {
             assertThat(log.replayed()).containsExactly("a", "b");
             assertThat(log.read(1)).containsExactly("a", "b");
             assertThatThrownBy(() -> log.append("c")).isInstanceOf(WalFullException.class);
             assertThat(log.log().appendedLsn()).isEqualTo(2);
-            files.noSpace = false;
+            files.setFreeBytes(1 << 30);
             log.append("c").sync();
         }
         assertThat(new SegmentEditor(directory).segments()).hasSize(2);
@@ -57,11 +62,11 @@ final class SpaceTest {
             WriteAheadLog log = opened.append("a").log();
             log.onSpace(heard::add);
             assertThat(next()).isEqualTo(SpaceState.OK);
-            files.noSpace = true;
+            files.setFreeBytes(4096);
             assertThat(appendUntilFull(log)).isGreaterThan(100);
             assertThat(next()).isEqualTo(SpaceState.LOW);
             log.sync();
-            files.noSpace = false;
+            files.setFreeBytes(1 << 30);
             assertThat(next()).isEqualTo(SpaceState.OK);
             log.append((byte) 1, KILOBYTE);
             log.sync();
@@ -74,7 +79,7 @@ final class SpaceTest {
         AtomicBoolean armed = new AtomicBoolean();
         CountDownLatch looking = new CountDownLatch(1);
         CountDownLatch finished = new CountDownLatch(1);
-        FaultyFiles tight = new FaultyFiles() {
+        Volume tight = new VolumeDecorator(Volume.local()) {
             @Override
             public void createDirectory(Path segmentDirectory) throws IOException {
                 if (armed.get() && Thread.currentThread() != writer) {
@@ -92,7 +97,7 @@ final class SpaceTest {
             }
 
             @Override
-            public long usableBytes(Path log) throws IOException {
+            public long usableBytes(Path log) {
                 if (Thread.currentThread() == writer && armed.get()) {
                     looking.countDown();
                     awaitUninterrupted(finished);
@@ -125,8 +130,10 @@ final class SpaceTest {
 
     @Test
     void wal8_releasedSegmentsMakeRoomBeforeTheLogCallsItselfFull() throws InterruptedException {
-        files.quotaBytes = 3 * TestLog.SEGMENT_BYTES * 2;
-        try (TestLog opened = TestLog.open(directory, files)) {
+        SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
+        long reserve = 16 << 20;
+        disk.setCapacity(reserve + 6 * TestLog.SEGMENT_BYTES);
+        try (TestLog opened = TestLog.open(directory, disk.volume())) {
             WriteAheadLog log = opened.log();
             for (int i = 0; i < 5_000; i++) {
                 log.append((byte) 1, KILOBYTE);
@@ -140,7 +147,7 @@ final class SpaceTest {
 
     @Test
     void wal8_anUnfinishedSegmentIsNotLeftBehind() {
-        files.noSpace = true;
+        files.setFreeBytes(4096);
         try (TestLog log = TestLog.open(directory, files)) {
             assertThatThrownBy(() -> log.append("a")).isInstanceOf(WalFullException.class);
         }

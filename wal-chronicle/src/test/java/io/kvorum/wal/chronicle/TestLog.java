@@ -3,13 +3,14 @@ package io.kvorum.wal.chronicle;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.spi.wal.WriteAheadLog;
+import io.kvorum.tck.FixedWalContext;
 import io.kvorum.tck.ThreadedRuntime;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,8 +47,8 @@ final class TestLog implements AutoCloseable {
         return open(directory, kind.factory());
     }
 
-    static TestLog open(Path directory, SegmentFiles files) {
-        return open(directory, LogKind.CHRONICLE.factory(files));
+    static TestLog open(Path directory, Volume files) {
+        return open(directory, LogKind.CHRONICLE.factory(ignored -> files));
     }
 
     private static TestLog open(Path directory, WalFactory factory) {
@@ -55,8 +56,8 @@ final class TestLog implements AutoCloseable {
     }
 
     /** Hands what is replayed to {@code visitor} and keeps none of it. */
-    static TestLog open(Path directory, SegmentFiles files, long segmentBytes, RecordVisitor visitor) {
-        return open(directory, LogKind.CHRONICLE.factory(files), segmentBytes, visitor);
+    static TestLog open(Path directory, Volume files, long segmentBytes, RecordVisitor visitor) {
+        return open(directory, LogKind.CHRONICLE.factory(ignored -> files), segmentBytes, visitor);
     }
 
     /** The same with another log. */
@@ -64,7 +65,7 @@ final class TestLog implements AutoCloseable {
         return new TestLog(directory, factory, segmentBytes, visitor, false);
     }
 
-    private static WalOpener opener(Path directory, WalFactory factory, long segmentBytes, NodeRuntime runtime) {
+    static WalOpener opener(Path directory, WalFactory factory, long segmentBytes, NodeRuntime runtime) {
         Config config = Config.builder(factory.configKeys())
                 .set(SegmentedLogFactory.SEGMENT_BYTES, segmentBytes)
                 .build();
@@ -72,22 +73,7 @@ final class TestLog implements AutoCloseable {
     }
 
     static WalContext context(Path directory, NodeRuntime runtime, long recordBytesRequired) {
-        return new WalContext() {
-            @Override
-            public NodeRuntime runtime() {
-                return runtime;
-            }
-
-            @Override
-            public Path directory() {
-                return directory;
-            }
-
-            @Override
-            public long recordBytesRequired() {
-                return recordBytesRequired;
-            }
-        };
+        return new FixedWalContext(runtime, directory, recordBytesRequired);
     }
 
     WriteAheadLog log() {

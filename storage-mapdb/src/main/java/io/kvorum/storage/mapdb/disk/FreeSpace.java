@@ -1,9 +1,9 @@
 package io.kvorum.storage.mapdb.disk;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFullException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,11 +17,9 @@ public final class FreeSpace {
     /** Free space that background work must leave for commits. */
     private static final long RESERVE_BYTES = 8L << 20;
 
-    private static final long RETRY_MILLISECONDS = 100;
-
-    private final StoreFiles files;
+    private final Volume files;
     private final Path directory;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean closed;
     private volatile boolean awaited;
 
     /** A write that may be retried. */
@@ -29,7 +27,7 @@ public final class FreeSpace {
         void run() throws IOException;
     }
 
-    public FreeSpace(StoreFiles files, Path directory) {
+    public FreeSpace(Volume files, Path directory) {
         this.files = files;
         this.directory = directory;
     }
@@ -48,10 +46,10 @@ public final class FreeSpace {
     }
 
     /** Throws if background work that writes {@code bytes} would use the space that is reserved for commits. */
-    public void require(long bytes) throws DiskFullException {
+    public void require(long bytes) throws VolumeFullException {
         long free = bytes();
         if (free < bytes + RESERVE_BYTES) {
-            throw new DiskFullException("not enough disk space in " + directory + ": " + (bytes + RESERVE_BYTES)
+            throw new VolumeFullException("not enough disk space in " + directory + ": " + (bytes + RESERVE_BYTES)
                     + " bytes are needed, and " + free + " are free");
         }
     }
@@ -74,26 +72,22 @@ public final class FreeSpace {
         try {
             write.run();
             return true;
-        } catch (DiskFullException full) {
+        } catch (VolumeFullException full) {
             if (!awaited) {
                 LOG.warn(
                         "the storage's disk is full; changes stay in memory and in the log until space is freed in {}",
                         directory);
             }
-            try {
-                if (closed.await(RETRY_MILLISECONDS, TimeUnit.MILLISECONDS)) {
-                    throw full;
-                }
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
+            if (closed) {
                 throw full;
             }
+            files.awaitSpace();
             return false;
         }
     }
 
     /** Makes a waiting write fail. */
     public void close() {
-        closed.countDown();
+        closed = true;
     }
 }

@@ -1,2 +1,2 @@
-/** Files of a store as the operating system keeps them, and the settings that size them. */
+/** A store's disk space, and the settings that size its files. */
 package io.kvorum.storage.mapdb.disk;

@@ -1,7 +1,8 @@
 package io.kvorum.storage.mapdb.page;
 
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
-import io.kvorum.storage.mapdb.disk.StoreFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -16,11 +17,11 @@ final class ChecksumFile implements AutoCloseable {
     private static final int BLOCK_BYTES = 4096;
     private static final int BLOCK_PAGES = BLOCK_BYTES / Integer.BYTES;
 
-    private final StoreFile file;
+    private final VolumeFile file;
     private final String name;
     private final BitSet changed = new BitSet();
 
-    ChecksumFile(StoreFile file, String name) {
+    ChecksumFile(VolumeFile file, String name) {
         this.file = file;
         this.name = name;
     }
@@ -59,7 +60,7 @@ final class ChecksumFile implements AutoCloseable {
             block.flip();
             file.write(block, (long) i * BLOCK_BYTES);
         }
-        file.extend(blocks(pages) * BLOCK_BYTES);
+        Volumes.extend(file, blocks(pages) * BLOCK_BYTES);
         file.sync();
         changed.clear();
     }

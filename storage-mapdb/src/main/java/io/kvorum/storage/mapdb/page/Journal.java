@@ -1,7 +1,8 @@
 package io.kvorum.storage.mapdb.page;
 
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
-import io.kvorum.storage.mapdb.disk.StoreFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class Journal implements AutoCloseable {
     private static final long SLOT_MAGIC = 0x4b764a726e6c5331L;
     private static final int BUFFER_BYTES = 1 << 18;
 
-    private final StoreFile file;
+    private final VolumeFile file;
     private final String name;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private long salt;
@@ -36,7 +37,7 @@ public final class Journal implements AutoCloseable {
      * @param file the open file
      * @param name how to call it in messages
      */
-    public Journal(StoreFile file, String name) {
+    public Journal(VolumeFile file, String name) {
         this.file = file;
         this.name = name;
     }
@@ -151,7 +152,7 @@ public final class Journal implements AutoCloseable {
         buffer.flip();
         // The first write to a slot fills a hole in the file, so it needs disk space too.
         writer.run(() -> {
-            file.extend(RECORDS_START);
+            Volumes.extend(file, RECORDS_START);
             file.write(buffer.rewind(), (epoch & 1) * SLOT_SPACING);
         });
         file.sync();

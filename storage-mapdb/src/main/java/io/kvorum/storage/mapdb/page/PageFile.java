@@ -1,8 +1,8 @@
 package io.kvorum.storage.mapdb.page;
 
-import io.kvorum.storage.mapdb.disk.StoreFile;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
-import io.kvorum.storage.mapdb.disk.StoreReader;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -12,14 +12,18 @@ final class PageFile implements AutoCloseable {
     private static final long STEP_SMALL = 1L << 20;
     private static final long STEP_LARGE = 1L << 24;
 
-    private final StoreFile file;
-    private final StoreReader reader;
+    private final Volume files;
+    private final Path path;
+    private final VolumeFile file;
+    private final VolumeFile reader;
     private volatile long length;
 
     /** Opens it; it is made if it is missing. */
-    PageFile(StoreFiles files, Path path) throws IOException {
-        this.file = files.open(path);
-        this.reader = files.reader(path);
+    PageFile(Volume files, Path path) throws IOException {
+        this.files = files;
+        this.path = path;
+        this.file = files.open(path, Volume.Mode.CREATE);
+        this.reader = files.open(path, Volume.Mode.READ_UNINTERRUPTIBLY);
         this.length = file.length() / Page.SIZE * Page.SIZE;
     }
 
@@ -32,7 +36,7 @@ final class PageFile implements AutoCloseable {
         if (bytes > length) {
             long step = bytes < STEP_LARGE ? STEP_SMALL : STEP_LARGE;
             long grown = (bytes + step - 1) / step * step;
-            file.extend(grown);
+            Volumes.extend(file, grown);
             length = grown;
         }
     }
@@ -50,16 +54,17 @@ final class PageFile implements AutoCloseable {
     byte[] copyPage(long number) {
         byte[] copy = new byte[Page.SIZE];
         try {
-            return reader.read(copy, number << Page.SHIFT) ? copy : null;
+            return reader.read(ByteBuffer.wrap(copy), number << Page.SHIFT) ? copy : null;
         } catch (IOException unreadable) {
             return null;
         }
     }
 
-    /** Ends reading, too. */
+    /** Closes and deletes the file. */
     void discard() throws IOException {
         close();
         endReading();
+        files.delete(path);
     }
 
     void endReading() throws IOException {

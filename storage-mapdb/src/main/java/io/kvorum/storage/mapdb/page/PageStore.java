@@ -1,10 +1,11 @@
 package io.kvorum.storage.mapdb.page;
 
 import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Pages on disk that change only by whole commits.
@@ -29,11 +32,12 @@ public final class PageStore implements AutoCloseable {
     public static final String CHECKSUMS = "checksums";
     static final String SIDE = "pinned";
 
+    private static final Logger LOG = LoggerFactory.getLogger(PageStore.class);
     private static final int BUFFER_PAGES = 64;
     private static final long JOURNAL_BYTES_MIN = 4L << 20;
     private static final int JOURNAL_PER_DATA = 2;
 
-    private final StoreFiles files;
+    private final Volume files;
     private final Path directory;
     private final long journalBytesMax;
     private final PageTable table = new PageTable();
@@ -47,20 +51,22 @@ public final class PageStore implements AutoCloseable {
     /** The store's own until it is closed, and one of each who reads beside its writer. */
     private final AtomicInteger holds = new AtomicInteger(1);
 
+    private volatile boolean obsolete;
     private boolean journalled;
     private volatile long dataLength;
     private long sideFiles;
 
     private PageStore(
-            StoreFiles files, Path directory, StorageSettings settings, Consumer<StorageCorruptionException> onDamage)
+            Volume files, Path directory, StorageSettings settings, Consumer<StorageCorruptionException> onDamage)
             throws IOException {
         this.files = files;
         this.directory = directory;
         this.journalBytesMax = settings.journalBytesMax();
         this.data = new PageFile(files, directory.resolve(DATA));
         this.reader = new PageReader(table, data, named(DATA), new PageCache(settings.pageCacheBytes()), onDamage);
-        this.journal = new Journal(files.open(directory.resolve(JOURNAL)), named(JOURNAL));
-        this.checksums = new ChecksumFile(files.open(directory.resolve(CHECKSUMS)), named(CHECKSUMS));
+        this.journal = new Journal(files.open(directory.resolve(JOURNAL), Volume.Mode.CREATE), named(JOURNAL));
+        this.checksums =
+                new ChecksumFile(files.open(directory.resolve(CHECKSUMS), Volume.Mode.CREATE), named(CHECKSUMS));
     }
 
     /**
@@ -72,7 +78,7 @@ public final class PageStore implements AutoCloseable {
      * @param onDamage told once a page turns out not to be what was written
      */
     public static PageStore create(
-            StoreFiles files,
+            Volume files,
             Path directory,
             StorageSettings settings,
             long salt,
@@ -85,7 +91,7 @@ public final class PageStore implements AutoCloseable {
 
     /** Opens a store and brings it to its last commit. */
     public static PageStore open(
-            StoreFiles files, Path directory, StorageSettings settings, Consumer<StorageCorruptionException> onDamage)
+            Volume files, Path directory, StorageSettings settings, Consumer<StorageCorruptionException> onDamage)
             throws IOException {
         for (String name : List.of(DATA, JOURNAL, CHECKSUMS)) {
             if (!files.exists(directory.resolve(name))) {
@@ -103,6 +109,11 @@ public final class PageStore implements AutoCloseable {
     }
 
     private void recover() throws IOException {
+        for (String name : files.list(directory)) {
+            if (name.startsWith(SIDE)) {
+                files.delete(directory.resolve(name));
+            }
+        }
         journal.open();
         table.ensurePages(pages(journal.dataLength()));
         checksums.load(table, pages(journal.dataLength()));
@@ -263,13 +274,21 @@ public final class PageStore implements AutoCloseable {
         return holds.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
 
-    /** Ends one hold; the last one gives the file back, whose name may be gone for long. Any thread. */
+    /** Makes the last {@link #letGo} delete the directory. Windows cannot delete it earlier. */
+    public void deleteAfterClose() {
+        obsolete = true;
+    }
+
+    /** Ends one hold; the last one closes the data file. Any thread. */
     public void letGo() {
         if (holds.decrementAndGet() == 0) {
             try {
                 data.endReading();
-            } catch (IOException ignored) {
-                // nothing is read or written any more
+                if (obsolete) {
+                    Volumes.deleteRecursively(files, directory);
+                }
+            } catch (IOException failed) {
+                LOG.warn("cannot release the files in {}; the next start deletes unused ones", directory, failed);
             }
         }
     }
@@ -285,13 +304,9 @@ public final class PageStore implements AutoCloseable {
         letGo();
     }
 
-    /** A file for the pages of one pin; its name is taken away at once, so that no crash leaves it behind. */
+    /** A file for the pages of one pin. Recovery deletes those that a crash leaves behind. */
     PageFile openSideFile() throws IOException {
-        Path path = directory.resolve(SIDE + "-" + sideFiles++);
-        files.delete(path);
-        PageFile side = new PageFile(files, path);
-        files.delete(path);
-        return side;
+        return new PageFile(files, directory.resolve(SIDE + "-" + sideFiles++));
     }
 
     /** Gives a side file back; that it cannot be closed harms nobody. */
@@ -299,7 +314,7 @@ public final class PageStore implements AutoCloseable {
         try {
             side.discard();
         } catch (IOException ignored) {
-            // its name is gone and its content is of no use any more
+            // the next start deletes it
         }
     }
 

@@ -157,9 +157,9 @@ public final class Pin {
         }
         closed = true;
         sideBytes = 0;
-        store.remove(this);
         if (side != null) {
             store.closeSideFile(side);
         }
+        store.remove(this);
     }
 }

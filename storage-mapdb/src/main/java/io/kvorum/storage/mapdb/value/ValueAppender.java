@@ -1,6 +1,6 @@
 package io.kvorum.storage.mapdb.value;
 
-import io.kvorum.storage.mapdb.disk.StoreFile;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +16,8 @@ final class ValueAppender {
     private @Nullable IOException syncFailure;
 
     // Guarded by this
-    private final List<StoreFile> finished = new ArrayList<>();
-    private @Nullable StoreFile active;
+    private final List<VolumeFile> finished = new ArrayList<>();
+    private @Nullable VolumeFile active;
     private int activeNumber;
     private boolean hasNewNames;
     private long unsyncedBytes;
@@ -28,7 +28,7 @@ final class ValueAppender {
 
     /** After a failure, the same position may be written again. */
     synchronized void write(int number, long position, ValueRecord record) throws IOException {
-        StoreFile file = active;
+        VolumeFile file = active;
         if (file == null || number != activeNumber) {
             finishFile();
             file = directory.openForWriting(number);
@@ -68,8 +68,8 @@ final class ValueAppender {
     }
 
     private void syncFiles() throws IOException {
-        List<StoreFile> complete;
-        StoreFile growing;
+        List<VolumeFile> complete;
+        VolumeFile growing;
         boolean names;
         synchronized (this) {
             complete = List.copyOf(finished);
@@ -78,7 +78,7 @@ final class ValueAppender {
             hasNewNames = false;
             unsyncedBytes = 0;
         }
-        for (StoreFile file : complete) {
+        for (VolumeFile file : complete) {
             file.sync();
             file.close();
         }

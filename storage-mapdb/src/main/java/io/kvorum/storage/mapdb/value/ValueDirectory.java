@@ -3,9 +3,10 @@ package io.kvorum.storage.mapdb.value;
 import io.kvorum.formats.OpenFileLimit;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
-import io.kvorum.storage.mapdb.disk.StoreFile;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -29,15 +30,15 @@ public final class ValueDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(ValueDirectory.class);
     private static final int OPEN_FILES_MAX = 512;
 
-    private final StoreFiles files;
+    private final Volume files;
     private final Path root;
     private final Path path;
     private final int openFilesMax;
 
     /** Least recently used first. Guarded by this. */
-    private final Map<Integer, StoreFile> open = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Integer, VolumeFile> open = new LinkedHashMap<>(16, 0.75f, true);
 
-    ValueDirectory(StoreFiles files, Path root, long number) {
+    ValueDirectory(Volume files, Path root, long number) {
         this(
                 files,
                 root,
@@ -45,7 +46,7 @@ public final class ValueDirectory {
                 Math.min(OPEN_FILES_MAX, OpenFileLimit.ofProcess().storageFiles()));
     }
 
-    ValueDirectory(StoreFiles files, Path root, long number, int openFilesMax) {
+    ValueDirectory(Volume files, Path root, long number, int openFilesMax) {
         this.files = files;
         this.root = root;
         this.path = root.resolve(PREFIX + number);
@@ -65,7 +66,7 @@ public final class ValueDirectory {
         List<ValueFile> found = new ArrayList<>();
         for (String name : files.list(path)) {
             if (name.matches("[0-9]{1,9}\\.values")) {
-                try (StoreFile file = files.open(path.resolve(name))) {
+                try (VolumeFile file = files.open(path.resolve(name), Volume.Mode.READ)) {
                     found.add(
                             new ValueFile(Integer.parseInt(name.substring(0, name.indexOf('.'))), file.length(), 0, 0));
                 }
@@ -81,7 +82,7 @@ public final class ValueDirectory {
             if (!files.exists(name)) {
                 throw new StorageFileDamage(name.toString(), 0, "it is missing");
             }
-            try (StoreFile opened = files.open(name)) {
+            try (VolumeFile opened = files.open(name, Volume.Mode.READ)) {
                 if (opened.length() < file.bytes()) {
                     throw new StorageFileDamage(
                             name.toString(), opened.length(), "it ends before position " + file.bytes());
@@ -92,21 +93,21 @@ public final class ValueDirectory {
             Set<Path> kept = listed.stream().map(file -> file(file.number())).collect(Collectors.toSet());
             for (String name : files.list(path)) {
                 if (!kept.contains(path.resolve(name))) {
-                    files.delete(path.resolve(name));
+                    Volumes.deleteRecursively(files, path.resolve(name));
                 }
             }
         }
     }
 
     /** Creates the file if it is missing. Its name is durable after {@link #syncNames}. */
-    StoreFile openForWriting(int number) throws IOException {
+    VolumeFile openForWriting(int number) throws IOException {
         if (!files.exists(path)) {
             LOG.info(
                     "storing large values in {}; before a rollback to a release without value files, see docs/data.md",
                     path);
             files.createDirectory(path);
         }
-        return files.open(file(number));
+        return files.open(file(number), Volume.Mode.CREATE);
     }
 
     void syncNames() throws IOException {
@@ -139,7 +140,7 @@ public final class ValueDirectory {
         try {
             while (true) {
                 interrupted |= Thread.interrupted();
-                StoreFile file = opened(number);
+                VolumeFile file = opened(number);
                 try {
                     file.read(target.clear(), position);
                     break;
@@ -160,8 +161,8 @@ public final class ValueDirectory {
         return target.array();
     }
 
-    private synchronized StoreFile opened(int number) {
-        StoreFile file = open.get(number);
+    private synchronized VolumeFile opened(int number) {
+        VolumeFile file = open.get(number);
         if (file != null) {
             return file;
         }
@@ -172,7 +173,7 @@ public final class ValueDirectory {
             if (!files.exists(file(number))) {
                 throw damaged(number, 0, "it is missing");
             }
-            file = files.open(file(number));
+            file = files.open(file(number), Volume.Mode.READ);
         } catch (IOException failed) {
             throw new StorageException("cannot open " + file(number) + ": " + failed, failed);
         }
@@ -180,14 +181,14 @@ public final class ValueDirectory {
         return file;
     }
 
-    private synchronized void evict(int number, StoreFile closed) {
+    private synchronized void evict(int number, VolumeFile closed) {
         if (Objects.equals(open.get(number), closed)) {
             evict(number);
         }
     }
 
     private synchronized void evict(int number) {
-        StoreFile file = open.remove(number);
+        VolumeFile file = open.remove(number);
         if (file != null) {
             try {
                 file.close();
@@ -215,9 +216,7 @@ public final class ValueDirectory {
     /** Deletes the directory with all its files. */
     void deleteAll() {
         try {
-            if (files.exists(path)) {
-                files.delete(path);
-            }
+            Volumes.deleteRecursively(files, path);
         } catch (IOException failed) {
             LOG.warn("cannot delete {}; the next start deletes it", path, failed);
         }

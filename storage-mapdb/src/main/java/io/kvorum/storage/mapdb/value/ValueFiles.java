@@ -3,7 +3,7 @@ package io.kvorum.storage.mapdb.value;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageCorruptionException;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class ValueFiles {
      * @param onWork called when there may be something to sync, relocate or delete; must not block
      */
     public record Environment(
-            StoreFiles files,
+            Volume files,
             Path root,
             long thresholdBytes,
             Consumer<StorageCorruptionException> onDamage,

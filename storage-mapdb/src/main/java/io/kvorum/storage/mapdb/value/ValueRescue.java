@@ -4,7 +4,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.StorageException;
-import io.kvorum.storage.mapdb.disk.StoreFiles;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ public final class ValueRescue implements AutoCloseable {
     private final Map<ValueDirectory, List<ValueFile>> directories = new LinkedHashMap<>();
 
     /** Finds the files in {@code root}, except those of stores later than {@code generation}, which never became current. */
-    public ValueRescue(StoreFiles files, Path root, long generation) throws IOException {
+    public ValueRescue(Volume files, Path root, long generation) throws IOException {
         for (String name : files.list(root)) {
             if (name.matches(ValueDirectory.PREFIX + "[0-9]{1,18}")) {
                 long number = Long.parseLong(name.substring(ValueDirectory.PREFIX.length()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mapdb.Serializer.BYTE_ARRAY_NOSIZE;
 
 import io.kvorum.spi.config.Config;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.JournaledVolume;
 import io.kvorum.storage.mapdb.page.PageStore;
@@ -36,7 +36,7 @@ final class BlockStoreTest {
     BlockStoreTest(@TempDir Path directory) throws IOException {
         StorageSettings settings =
                 StorageSettings.of(Config.builder(StorageSettings.KEYS).build());
-        pages = PageStore.create(new DiskFiles(), directory, settings, 1, damage -> {});
+        pages = PageStore.create(Volume.local(), directory, settings, 1, damage -> {});
         volume = new JournaledVolume(pages);
         direct = (StoreDirect) DBMaker.volumeDB(volume, false).make().getStore();
     }

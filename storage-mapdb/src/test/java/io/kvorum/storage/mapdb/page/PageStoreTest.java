@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
-import io.kvorum.storage.mapdb.FaultyFiles;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
+import io.kvorum.tck.FaultyVolume;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +31,23 @@ final class PageStoreTest {
     @TempDir
     Path directory;
 
-    private final FaultyFiles files = new FaultyFiles(new DiskFiles());
+    private boolean journalIsFull;
+    private boolean spoilsSideFiles;
+    private final FaultyVolume files = new FaultyVolume() {
+        @Override
+        protected synchronized void write(Path path, VolumeFile file, ByteBuffer source, long position)
+                throws IOException {
+            if (journalIsFull && position == 0 && path.endsWith(PageStore.JOURNAL)) {
+                journalIsFull = false;
+                file.write(ByteBuffer.wrap(new byte[] {source.get()}), position);
+                throw new VolumeFullException("No space left on device");
+            }
+            file.write(source, position);
+            if (spoilsSideFiles && path.getFileName().toString().startsWith(PageStore.SIDE)) {
+                file.write(ByteBuffer.wrap(new byte[] {77}), position);
+            }
+        }
+    };
     private final List<StorageCorruptionException> damages = new ArrayList<>();
     private final Consumer<StorageCorruptionException> onDamage = damages::add;
 
@@ -84,11 +102,11 @@ final class PageStoreTest {
             store.commit(volume.freeze(0), space);
 
             // Low space forces a checkpoint, whose header goes to the slot that is still a hole
-            files.reportUsableBytes(0);
-            files.fillDiskOnceAtStartOf(PageStore.JOURNAL);
+            files.setFreeBytes(0);
+            journalIsFull = true;
             volume.putLong(0, 2);
             store.commit(volume.freeze(0), space);
-            assertThat(files.isFullDiskPending()).isFalse();
+            assertThat(journalIsFull).isFalse();
         }
         try (PageStore store = PageStore.open(files, directory, SETTINGS, onDamage)) {
             assertThat(new JournaledVolume(store).getLong(0)).isEqualTo(2);
@@ -159,7 +177,7 @@ final class PageStoreTest {
             volume.putLong(0, 1);
             store.commit(volume.freeze(0));
             Pin pin = volume.pin(Long.MAX_VALUE);
-            files.spoil(PageStore.SIDE);
+            spoilsSideFiles = true;
             volume.putLong(0, 2);
             store.commit(volume.freeze(0));
             PinnedVolume pinned = new PinnedVolume(pin);

@@ -3,8 +3,8 @@ package io.kvorum.storage.mapdb.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.spi.Bytes;
-import io.kvorum.storage.mapdb.disk.DiskFiles;
-import io.kvorum.storage.mapdb.disk.StoreFile;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ final class ValueDirectoryTest {
 
     @Test
     void readsSucceedWhileOtherReadersEvictFilesAndAreInterrupted() throws Exception {
-        ValueDirectory directory = new ValueDirectory(new DiskFiles(), root, 1, 1);
+        ValueDirectory directory = new ValueDirectory(Volume.local(), root, 1, 1);
         int length = write(directory);
         CompletableFuture<Void> done = new CompletableFuture<>();
         Thread other = new Thread(() -> {
@@ -56,7 +56,7 @@ final class ValueDirectoryTest {
         int length = 0;
         for (int number = 0; number < FILES; number++) {
             ValueRecord record = ValueRecord.encode(Bytes.utf8("key"), Bytes.utf8("k"), value(number), new byte[1_000]);
-            try (StoreFile file = directory.openForWriting(number)) {
+            try (VolumeFile file = directory.openForWriting(number)) {
                 file.write(record.toByteBuffer(), 0);
             }
             length = record.length();

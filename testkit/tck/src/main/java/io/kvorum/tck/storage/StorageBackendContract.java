@@ -21,6 +21,7 @@ import io.kvorum.tck.BrokenRule;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.KilledProcess;
 import io.kvorum.tck.ThreadedRuntime;
+import io.kvorum.tck.sim.disk.PowerFailures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -92,7 +93,8 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
 
     /** Makes the next write to the disk fail, whichever call causes it; false if the part offers no way to do that. */
     protected boolean failNextWrite() {
-        return false;
+        faultyVolume().failWriteAfter(0);
+        return usesVolume();
     }
 
     /**
@@ -168,6 +170,9 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
 
     @Test
     void required_sto2_whatWasFlushedSurvivesACrash() {
+        if (usesVolume()) {
+            PowerFailures.check(seed -> new FlushWorkload(this));
+        }
         assumeTrue(durable(), "the backend is not durable");
         try (StorageSession session = new StorageSession(this)) {
             StorageModel model = new StorageModel();
@@ -496,7 +501,7 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
 
     @Test
     void required_sto10_spaceOfDeletedRowsComesBack() {
-        assumeTrue(givesSpaceBack(), "the backend does not reclaim space");
+        assumeTrue(givesSpaceBack(), "not applicable: the backend does not reclaim space");
         try (StorageSession session = new StorageSession(this)) {
             StorageModel model = new StorageModel();
             List<Bytes> keys = new ArrayList<>();

@@ -13,6 +13,7 @@ import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.BrokenRule;
+import io.kvorum.tck.VolumeContract;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** How all rows of a backend are replaced by others (STO-6, STO-12 to STO-14): the part of {@link StorageBackendContract} about that. */
 @ExtendWith(BrokenRule.class)
-abstract class StorageReplacementContract {
+abstract class StorageReplacementContract extends VolumeContract {
     static final Executor OTHER_THREAD = task -> new Thread(task, "reader").start();
 
     abstract StorageSession session();

@@ -75,7 +75,8 @@ final class StorageSession implements AutoCloseable {
             List<Keyspace> keyspaces) {
         return new SlicedStorage(factory.create(
                 contract.config(factory),
-                new FixedStorageContext(runtime, directory, keyspaces, contract.valueBytesRequired())));
+                new FixedStorageContext(runtime, directory, keyspaces, contract.valueBytesRequired())
+                        .withVolume(contract.faultyVolume())));
     }
 
     void reopen(List<Keyspace> keyspaces) {

@@ -7,6 +7,7 @@ import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.spi.wal.WriteAheadLog;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.FixedWalContext;
+import io.kvorum.tck.sim.disk.PowerFailures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,11 @@ final class WalSession implements AutoCloseable {
         this.contract = contract;
         this.factory = contract.factory();
         this.directory = directory;
+    }
+
+    void checkPowerFailures() {
+        PowerFailures.check(seed -> new LogWorkload(
+                seed, contract.recordBytesRequired(), context -> factory.create(contract.config(factory), context)));
     }
 
     Path directory() {
@@ -83,7 +89,9 @@ final class WalSession implements AutoCloseable {
         NodeRuntime runtime = contract.runtime(directory);
         runtimes.add(runtime);
         return factory.create(
-                contract.config(factory), new FixedWalContext(runtime, directory, contract.recordBytesRequired()));
+                contract.config(factory),
+                new FixedWalContext(runtime, directory, contract.recordBytesRequired())
+                        .withVolume(contract.faultyVolume()));
     }
 
     private List<WalRecord> openAgain() {

@@ -19,6 +19,7 @@ import io.kvorum.tck.BrokenRule;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.KilledProcess;
 import io.kvorum.tck.ThreadedRuntime;
+import io.kvorum.tck.VolumeContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>An instance serves one test; {@link #factory()} is called once for it.
  */
 @ExtendWith(BrokenRule.class)
-public abstract class WriteAheadLogContract {
+public abstract class WriteAheadLogContract extends VolumeContract {
     /** The part under test. */
     protected abstract WalFactory factory();
 
@@ -91,12 +92,16 @@ public abstract class WriteAheadLogContract {
 
     /** Makes the next sync fail; false if the part offers no way to do that. */
     protected boolean failNextSync() {
-        return false;
+        faultyVolume().affectOnlyThisThread();
+        faultyVolume().failNextSync();
+        return usesVolume();
     }
 
     /** Makes the next append fail for another reason than lack of space; false if the part offers no way to do that. */
     protected boolean failNextAppend() {
-        return false;
+        faultyVolume().affectOnlyThisThread();
+        faultyVolume().failWriteAfter(0);
+        return usesVolume();
     }
 
     /**
@@ -105,11 +110,14 @@ public abstract class WriteAheadLogContract {
      * @return false if the part offers no way to do that
      */
     protected boolean exhaustSpace() {
-        return false;
+        faultyVolume().setFreeBytes(1 << 20);
+        return usesVolume();
     }
 
     /** Gives back what {@link #exhaustSpace()} took. */
-    protected void restoreSpace() {}
+    protected void restoreSpace() {
+        faultyVolume().setFreeBytes(Long.MAX_VALUE);
+    }
 
     /**
      * Destroys the end of the newest record of a closed or crashed log, which was not synced.
@@ -200,6 +208,9 @@ public abstract class WriteAheadLogContract {
 
     @Test
     void required_wal2_whatWasSyncedSurvivesACrash() {
+        if (usesVolume()) {
+            session.checkPowerFailures();
+        }
         assumeTrue(durable(), "the log is not durable");
         List<WalRecord> synced = new ArrayList<>();
         session.open();
@@ -439,7 +450,8 @@ public abstract class WriteAheadLogContract {
         WriteAheadLog log = session.open();
         session.appendMany(5, 100);
         assumeTrue(failNextAppend(), "the test class provides no way to make an append fail");
-        assertThatThrownBy(() -> log.append((byte) 1, Bytes.utf8("x"))).isInstanceOf(WalFailedException.class);
+        // A large record, so that a log with a write buffer reaches its file
+        assertThatThrownBy(() -> session.appendMany(1, recordBytesRequired())).isInstanceOf(WalFailedException.class);
         assertThatThrownBy(() -> log.append((byte) 1, Bytes.utf8("x"))).isInstanceOf(WalFailedException.class);
         assertThatThrownBy(log::sync).isInstanceOf(WalFailedException.class);
     }
@@ -517,7 +529,7 @@ public abstract class WriteAheadLogContract {
     @Test
     void required_wal9_readBelowTheFirstRecordIsRefused() {
         long bytes = bytesUntilReleased();
-        assumeTrue(bytes > 0, "the log does not report when space is available again");
+        assumeTrue(bytes > 0, "not applicable: the log does not report when space is available again");
         WriteAheadLog log = session.open();
         session.appendMany((int) Math.min(100_000, bytes / 1_000 + 2), 1_000);
         log.sync();
@@ -549,7 +561,7 @@ public abstract class WriteAheadLogContract {
     void required_wal10_aLargerRecordIsRefusedWhole() {
         WriteAheadLog log = session.open();
         long limit = log.limits().recordBytesMax();
-        assumeTrue(limit <= 256 * 1024 * 1024, "the limit is too large to test");
+        assumeTrue(limit <= 256 * 1024 * 1024, "not applicable: the limit is too large to test");
         session.appendMany(1, 10);
         Bytes half = Bytes.wrap(new byte[(int) (limit / 2) + 1]);
         assertThatThrownBy(() -> log.append((byte) 1, half, half)).isInstanceOf(IllegalArgumentException.class);

@@ -1,6 +1,8 @@
 package io.kvorum.wal.chronicle.file;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,7 +23,7 @@ final class ChannelAppender implements SegmentAppender {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
-    private final SegmentFile file;
+    private final VolumeFile file;
     private final boolean gathers;
 
     // All guarded by this: the writer appends, and a thread that syncs or reads flushes the buffer first
@@ -50,14 +52,14 @@ final class ChannelAppender implements SegmentAppender {
      * @param gathers whether documents may wait for {@link #flush}: only if the file is preallocated and is overwritten
      *     in place
      */
-    ChannelAppender(SegmentFile file, boolean gathers) {
+    ChannelAppender(VolumeFile file, boolean gathers) {
         this.file = file;
         this.gathers = gathers;
     }
 
     @Override
     public synchronized long append(byte[] head, int headOffset, int headLength, Bytes... payload)
-            throws NoSpaceException {
+            throws VolumeFullException {
         int length = headLength;
         for (Bytes part : payload) {
             length += part.length();
@@ -73,7 +75,7 @@ final class ChannelAppender implements SegmentAppender {
             if (!gathers) {
                 flush();
             }
-        } catch (NoSpaceException full) {
+        } catch (VolumeFullException full) {
             dirty = true;
             buffer.clear();
             eraseLengthField();

@@ -1,7 +1,15 @@
 package io.kvorum.wal.chronicle.file;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.Volume;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
 import net.openhft.chronicle.core.time.TimeProvider;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.RollCycle;
@@ -20,9 +28,13 @@ final class ChronicleAppender implements SegmentAppender {
     private final SingleChronicleQueue queue;
     private final ExcerptAppender appender;
     private final NextPages pages;
+    private final Path directory;
+    private final boolean verifies;
     private long end;
 
-    ChronicleAppender(SegmentFiles files, Path directory, long segmentBytes) {
+    ChronicleAppender(Volume files, Path directory, long segmentBytes, boolean verifies) {
+        this.directory = directory;
+        this.verifies = verifies;
         CleanerSelfCheck.run();
         pages = new NextPages(files, SegmentLayout.file(directory), segmentBytes);
         queue = SingleChronicleQueueBuilder.binary(directory)
@@ -46,6 +58,55 @@ final class ChronicleAppender implements SegmentAppender {
 
     @Override
     public long append(byte[] head, int headOffset, int headLength, Bytes... payload) {
+        long previousEnd = end;
+        long position = write(head, headOffset, headLength, payload);
+        try {
+            if (previousEnd == 0) {
+                restrictPermissions();
+            }
+            if (verifies) {
+                verify(previousEnd, position, Bytes.wrap(head, headOffset, headLength), payload);
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return position;
+    }
+
+    /** Chronicle creates world-readable files with the first record. */
+    private void restrictPermissions() throws IOException {
+        for (String name : Volume.local().list(directory)) {
+            var view = Files.getFileAttributeView(directory.resolve(name), PosixFileAttributeView.class);
+            if (view != null) {
+                view.setPermissions(PosixFilePermissions.fromString("rw-------"));
+            }
+        }
+    }
+
+    /**
+     * The JVM may skip a failed write to mapped memory and throw {@link InternalError} only later, when another thread could already have
+     * acknowledged the record. So this checks that recovery would get from the previous record to an intact new one.
+     */
+    private void verify(long previousEnd, long position, Bytes head, Bytes... payload) throws IOException {
+        long start = (previousEnd + 3) & ~3L;
+        ByteBuffer stored = ByteBuffer.allocate((int) (end - start)).order(ByteOrder.LITTLE_ENDIAN);
+        pages.file().read(stored, start);
+        int frame = 0;
+        while (DocumentFrame.isMetadata(stored.getInt(frame)) && DocumentFrame.isComplete(stored.getInt(frame))) {
+            frame = (int) DocumentFrame.next(frame, DocumentFrame.length(stored.getInt(frame)));
+        }
+        ByteBuffer expected = ByteBuffer.allocate((int) (end - position)).put(head.toByteBuffer());
+        for (Bytes part : payload) {
+            expected.put(part.toByteBuffer());
+        }
+        int word = stored.position(frame).getInt();
+        if (!DocumentFrame.isComplete(word) || word < expected.capacity() || !stored.equals(expected.flip())) {
+            throw new IOException(
+                    "a write to mapped memory did not reach " + directory + "; check the free disk space");
+        }
+    }
+
+    private long write(byte[] head, int headOffset, int headLength, Bytes... payload) {
         try (DocumentContext document = appender.writingDocument()) {
             try {
                 net.openhft.chronicle.bytes.Bytes<?> bytes = document.wire().bytes();

@@ -4,37 +4,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Determines whether a file system overwrites files in place. */
-final class FileSystemKind {
+/** Tunes the file system of a log. */
+public final class FileSystemKind {
     private static final Logger LOG = LoggerFactory.getLogger(FileSystemKind.class);
-
-    /**
-     * File systems that always overwrite in place. Others allocate new blocks: btrfs, ZFS and bcachefs always or after
-     * a snapshot, XFS after a reflink copy, and an overlay whenever the underlying file system does.
-     */
-    private static final Set<String> IN_PLACE = Set.of("ext2", "ext3", "ext4", "tmpfs");
 
     private static final String BTRFS = "btrfs";
     private static final int COMMAND_SECONDS_MAX = 5;
 
     private FileSystemKind() {}
 
-    /** Whether overwriting allocated blocks never needs new space, so that writes to mapped memory cannot fail. */
-    static boolean writesInPlace(Path directory) {
-        return IN_PLACE.contains(of(directory));
-    }
-
     /**
      * On btrfs, disables copy-on-write for new files in a directory, except for blocks that a snapshot shares. A full
      * disk then accepts records as long as the current segment has room. Java cannot set the attribute, so this runs
      * {@code chattr}.
      */
-    static void preferInPlace(Path directory) {
+    public static void preferInPlace(Path directory) {
         if (!of(directory).equals(BTRFS)) {
             return;
         }

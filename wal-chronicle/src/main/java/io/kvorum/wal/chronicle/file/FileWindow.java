@@ -1,5 +1,6 @@
 package io.kvorum.wal.chronicle.file;
 
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -9,16 +10,16 @@ public final class FileWindow {
     /** What is read ahead when a reader moves on. */
     public static final int CHUNK_BYTES = 256 << 10;
 
-    private final SegmentFile file;
+    private final VolumeFile file;
     private final long fileBytes;
     private ByteBuffer buffer;
     private long start;
     private int filled;
 
     /** @param buffer lent for as long as the window is used; replaced by a larger one if a record needs it */
-    public FileWindow(SegmentFile file, ByteBuffer buffer) throws IOException {
+    public FileWindow(VolumeFile file, ByteBuffer buffer) throws IOException {
         this.file = file;
-        this.fileBytes = file.size();
+        this.fileBytes = file.length();
         this.buffer = buffer.order(ByteOrder.LITTLE_ENDIAN);
     }
 
@@ -54,11 +55,7 @@ public final class FileWindow {
         }
         buffer.clear();
         start = position;
-        while (buffer.position() < length) {
-            if (file.read(buffer, position + buffer.position()) < 0) {
-                break;
-            }
-        }
+        file.read(buffer, position);
         filled = buffer.position();
         buffer.clear();
         return filled >= length;

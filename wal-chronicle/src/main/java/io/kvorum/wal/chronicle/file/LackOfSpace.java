@@ -1,6 +1,6 @@
 package io.kvorum.wal.chronicle.file;
 
-import io.kvorum.formats.DiskSpace;
+import io.kvorum.spi.volume.VolumeFullException;
 import java.io.IOException;
 
 /** Recognizes the exceptions and errors that indicate a full disk. */
@@ -11,17 +11,11 @@ public final class LackOfSpace {
     public static boolean isBehind(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             // The JVM throws InternalError when mapped memory finds no space on the disk
-            if (cause instanceof NoSpaceException
-                    || cause instanceof InternalError
-                    || cause instanceof IOException && DiskSpace.reportsFull(cause)) {
+            if (cause instanceof InternalError
+                    || cause instanceof IOException && VolumeFullException.isReportedBy(cause)) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** Converts a write failure to a {@link NoSpaceException} if the disk or a quota is full. */
-    static IOException named(IOException failure) {
-        return DiskSpace.reportsFull(failure) ? new NoSpaceException(failure) : failure;
     }
 }

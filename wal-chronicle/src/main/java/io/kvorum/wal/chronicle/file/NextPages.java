@@ -1,5 +1,7 @@
 package io.kvorum.wal.chronicle.file;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,15 +23,15 @@ final class NextPages implements AutoCloseable {
     private static final ByteBuffer ZEROS =
             ByteBuffer.allocateDirect(UNIT_BYTES).asReadOnlyBuffer();
 
-    private final SegmentFiles files;
+    private final Volume files;
     private final Path file;
     private final long fileBytes;
     private final ByteBuffer zeros = ZEROS.duplicate();
-    private SegmentFile opened;
+    private VolumeFile opened;
     private long end;
 
     /** @param fileBytes its length, which stays */
-    NextPages(SegmentFiles files, Path file, long fileBytes) {
+    NextPages(Volume files, Path file, long fileBytes) {
         this.files = files;
         this.file = file;
         this.fileBytes = fileBytes;
@@ -49,14 +51,18 @@ final class NextPages implements AutoCloseable {
         }
     }
 
-    private void writeZeros(long from, long to) throws IOException {
+    VolumeFile file() throws IOException {
         if (opened == null) {
             // Chronicle makes the file with its first record
-            opened = files.open(file);
+            opened = files.open(file, Volume.Mode.WRITE);
         }
+        return opened;
+    }
+
+    private void writeZeros(long from, long to) throws IOException {
         for (long at = from; at < to; at += zeros.limit()) {
             zeros.position(0).limit(to - at > UNIT_BYTES ? UNIT_BYTES : PAGE_BYTES);
-            opened.write(zeros, at);
+            file().write(zeros, at);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.kvorum.wal.chronicle.record;
 
-import io.kvorum.wal.chronicle.file.SegmentFile;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,7 +30,7 @@ public final class DurableMark {
         return 2 * BYTES;
     }
 
-    public static void write(SegmentFile file, long position, long lsn) throws IOException {
+    public static void write(VolumeFile file, long position, long lsn) throws IOException {
         ByteBuffer mark = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
         file.write(mark.putLong(lsn).putLong(~lsn ^ CHECK).flip(), position);
     }

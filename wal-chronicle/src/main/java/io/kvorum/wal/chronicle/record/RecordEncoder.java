@@ -1,7 +1,7 @@
 package io.kvorum.wal.chronicle.record;
 
 import io.kvorum.spi.Bytes;
-import io.kvorum.wal.chronicle.file.NoSpaceException;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.wal.chronicle.file.SegmentAppender;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -22,13 +22,13 @@ public final class RecordEncoder {
     /** Appends one record and returns its position in the file. Without space nothing is appended. */
     public long append(
             SegmentAppender target, byte kind, byte type, long lsn, long syncedLsn, int payloadLength, Bytes... payload)
-            throws NoSpaceException {
+            throws VolumeFullException {
         encode(kind, type, lsn, syncedLsn, payloadLength, payload);
         return target.append(seedAndHeader, HEADER_AT, RecordFormat.HEADER_BYTES, payload);
     }
 
     /** Appends a segment's identity with room for the durable mark behind it, which the checksum does not cover. */
-    public long appendIdentity(SegmentAppender target, long number, long segmentBytes) throws NoSpaceException {
+    public long appendIdentity(SegmentAppender target, long number, long segmentBytes) throws VolumeFullException {
         encode(RecordFormat.KIND_IDENTITY, (byte) 0, number, segmentBytes, 0);
         return target.append(
                 seedAndHeader, HEADER_AT, RecordFormat.HEADER_BYTES, Bytes.wrap(new byte[DurableMark.room()]));

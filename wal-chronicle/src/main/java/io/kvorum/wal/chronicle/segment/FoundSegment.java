@@ -1,6 +1,6 @@
 package io.kvorum.wal.chronicle.segment;
 
-import io.kvorum.wal.chronicle.file.SegmentFile;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -17,7 +17,7 @@ import java.nio.file.Path;
 public record FoundSegment(
         long number,
         Path directory,
-        SegmentFile file,
+        VolumeFile file,
         long bytes,
         long markPosition,
         long mark,

@@ -1,8 +1,8 @@
 package io.kvorum.wal.chronicle.segment;
 
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
 import io.kvorum.wal.chronicle.file.SegmentAppender;
-import io.kvorum.wal.chronicle.file.SegmentFile;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * @param markPosition where the durable mark is
  */
 public record PreparedSegment(
-        long number, Path directory, SegmentFile file, SegmentAppender appender, long bytes, long markPosition) {
+        long number, Path directory, VolumeFile file, SegmentAppender appender, long bytes, long markPosition) {
     /** Whether one more record fits. */
     public boolean fits(int payloadBytes) {
         return payloadBytes <= SegmentSizes.recordBytesMax(bytes)

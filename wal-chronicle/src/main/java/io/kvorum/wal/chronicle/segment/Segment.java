@@ -1,7 +1,7 @@
 package io.kvorum.wal.chronicle.segment;
 
-import io.kvorum.wal.chronicle.file.NoSpaceException;
-import io.kvorum.wal.chronicle.file.SegmentFile;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.wal.chronicle.record.DurableMark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,15 +25,16 @@ public final class Segment {
 
     private final long number;
     private final Path directory;
-    private final SegmentFile file;
+    private final VolumeFile file;
     private final long markPosition;
     private final long firstLsn;
     private final AtomicInteger references = new AtomicInteger(1);
     private final AtomicInteger syncs = new AtomicInteger();
+    private volatile boolean closed;
     private volatile long lastLsn;
     private volatile int[] positions = new int[64];
 
-    public Segment(long number, Path directory, SegmentFile file, long markPosition, long firstLsn) {
+    public Segment(long number, Path directory, VolumeFile file, long markPosition, long firstLsn) {
         this.number = number;
         this.directory = directory;
         this.file = file;
@@ -84,12 +85,12 @@ public final class Segment {
         return directory;
     }
 
-    public SegmentFile file() {
+    public VolumeFile file() {
         return file;
     }
 
     public void force() throws IOException {
-        file.force(false);
+        file.sync();
         syncs.incrementAndGet();
     }
 
@@ -102,9 +103,14 @@ public final class Segment {
     public void writeMark(long durableLsn) throws IOException {
         try {
             DurableMark.write(file, markPosition, durableLsn);
-        } catch (NoSpaceException full) {
+        } catch (VolumeFullException full) {
             LOG.debug("no space for the durable mark of {}", directory, full);
         }
+    }
+
+    /** Whether the file is closed, so that it can be deleted. */
+    boolean isClosed() {
+        return closed;
     }
 
     /** Keeps the file open until {@link #letGo}; false if it is closed already. */
@@ -119,6 +125,8 @@ public final class Segment {
                 file.close();
             } catch (IOException failure) {
                 throw new UncheckedIOException("cannot close " + directory, failure);
+            } finally {
+                closed = true;
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.kvorum.wal.chronicle.segment;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.wal.chronicle.file.FileWindow;
-import io.kvorum.wal.chronicle.file.SegmentFile;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import io.kvorum.wal.chronicle.record.DurableMark;
 import io.kvorum.wal.chronicle.record.RecordCursor;
@@ -17,11 +17,11 @@ import java.nio.file.Path;
 /** Looks at the beginning of a segment: its identity, its durable mark, its head. */
 public final class SegmentInspection {
     private final Path log;
-    private final SegmentFiles files;
+    private final Volume files;
     private final long logIdentity;
     private final ByteBuffer buffer;
 
-    public SegmentInspection(Path log, SegmentFiles files, long logIdentity, ByteBuffer buffer) {
+    public SegmentInspection(Path log, Volume files, long logIdentity, ByteBuffer buffer) {
         this.log = log;
         this.files = files;
         this.logIdentity = logIdentity;
@@ -31,10 +31,10 @@ public final class SegmentInspection {
     /** Opens a segment; the caller closes its file. */
     public FoundSegment inspect(long number) throws IOException {
         Path directory = SegmentLayout.directory(log, number);
-        files.deleteTable(directory);
-        SegmentFile file;
+        files.delete(directory.resolve(SegmentLayout.CHRONICLE_TABLE));
+        VolumeFile file;
         try {
-            file = files.open(SegmentLayout.file(directory));
+            file = files.open(SegmentLayout.file(directory), Volume.Mode.WRITE);
         } catch (NoSuchFileException neverMade) {
             return new FoundSegment(number, directory, null, 0, 0, 0, 0, 0);
         }
@@ -46,7 +46,7 @@ public final class SegmentInspection {
         }
     }
 
-    private FoundSegment inspect(long number, Path directory, SegmentFile file) throws IOException {
+    private FoundSegment inspect(long number, Path directory, VolumeFile file) throws IOException {
         FileWindow window = new FileWindow(file, buffer);
         RecordCursor cursor = new RecordCursor(window, logIdentity, 0);
         if (!cursor.next() || cursor.kind() != RecordFormat.KIND_IDENTITY || cursor.lsn() != number) {
@@ -67,9 +67,9 @@ public final class SegmentInspection {
     }
 
     /** Nothing is written behind an identity before it is durable; so with records behind it, it was damaged later. */
-    private void requireUnused(Path directory, SegmentFile file, FileWindow window, RecordCursor cursor)
+    private void requireUnused(Path directory, VolumeFile file, FileWindow window, RecordCursor cursor)
             throws IOException {
-        if (new TailScan(window, logIdentity).largestSyncedLsn(0, file.size()) >= 0) {
+        if (new TailScan(window, logIdentity).largestSyncedLsn(0, file.length()) >= 0) {
             throw damaged(directory, cursor.position(), "the segment's identity is damaged: " + cursor.stopReason());
         }
     }

@@ -1,11 +1,14 @@
 package io.kvorum.wal.chronicle.segment;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.wal.chronicle.file.FlushedFile;
-import io.kvorum.wal.chronicle.file.NoSpaceException;
+import io.kvorum.wal.chronicle.file.Preallocation;
 import io.kvorum.wal.chronicle.file.SegmentAppender;
-import io.kvorum.wal.chronicle.file.SegmentFile;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
+import io.kvorum.wal.chronicle.file.Writing;
 import io.kvorum.wal.chronicle.record.DurableMark;
 import io.kvorum.wal.chronicle.record.RecordEncoder;
 import java.io.IOException;
@@ -27,16 +30,20 @@ public final class SegmentMaker {
     private static final long AMPLE_FREE_BYTES = 2L << 30;
 
     private final Path log;
-    private final SegmentFiles files;
+    private final Volume files;
+    private final Writing writing;
     private final boolean preallocate;
     private final RecordEncoder encoder;
     private long nextNumber;
+    private boolean bulkLogged;
     private volatile boolean bulkWrites;
     private volatile long reserveBytes = FIRST_FREE_BYTES_MIN;
 
-    public SegmentMaker(Path log, SegmentFiles files, boolean preallocate, long logIdentity, long nextNumber) {
+    public SegmentMaker(
+            Path log, Volume files, Writing writing, boolean preallocate, long logIdentity, long nextNumber) {
         this.log = log;
         this.files = files;
+        this.writing = writing;
         this.preallocate = preallocate;
         this.encoder = new RecordEncoder(logIdentity);
         this.nextNumber = nextNumber;
@@ -54,23 +61,27 @@ public final class SegmentMaker {
     synchronized PreparedSegment make(long bytes) throws IOException {
         requireSpace(bytes);
         boolean grows = bulkWrites && files.usableBytes(log) >= bytes + AMPLE_FREE_BYTES;
+        if (grows && !bulkLogged) {
+            bulkLogged = true;
+            LOG.info("under a heavy load of large writes, the log skips preallocation and Chronicle Queue"
+                    + " to halve the bytes written");
+        }
         long number = nextNumber++;
         Path directory = SegmentLayout.directory(log, number);
-        SegmentFile file = null;
+        VolumeFile file = null;
         SegmentAppender appender = null;
         try {
             files.createDirectory(directory);
             // Chronicle makes the file: it waits for another process if it finds one that is there but empty. It makes
             // its indexes with the first record
-            appender = grows ? files.growingAppender(directory) : files.appender(directory, bytes);
+            appender = (grows ? Writing.EACH : writing).appender(files, directory, bytes);
             long identity = encoder.appendIdentity(appender, number, bytes);
             appender.flush();
-            files.protect(directory);
+            file = files.open(SegmentLayout.file(directory), Volume.Mode.WRITE);
             if (preallocate && !grows) {
-                files.allocate(SegmentLayout.file(directory), appender.end(), bytes);
+                Preallocation.fill(file, appender.end(), bytes);
             }
-            file = files.open(SegmentLayout.file(directory));
-            file.force(true);
+            file.sync();
             files.syncDirectory(directory);
             files.syncDirectory(log);
             reserveBytes = FREE_BYTES_MIN;
@@ -92,12 +103,15 @@ public final class SegmentMaker {
         remove(segment.directory(), segment.file(), segment.appender());
     }
 
-    private void remove(Path directory, SegmentFile file, SegmentAppender appender) {
+    private void remove(Path directory, VolumeFile file, SegmentAppender appender) {
         if (appender != null) {
             SegmentSupply.closeQuietly(appender);
         }
-        try (file) {
-            files.delete(directory);
+        try {
+            if (file != null) {
+                file.close();
+            }
+            Volumes.deleteRecursively(files, directory);
         } catch (IOException failure) {
             // Recovery deletes it
             LOG.warn("cannot delete unused segment {}", directory, failure);
@@ -107,7 +121,7 @@ public final class SegmentMaker {
     /** Fails if a segment would not fit. Does not wait for one that is just being made. */
     void requireSpace(long bytes) throws IOException {
         if (files.usableBytes(log) < bytes + reserveBytes) {
-            throw new NoSpaceException("a segment of " + bytes + " bytes and " + reserveBytes
+            throw new VolumeFullException("a segment of " + bytes + " bytes and " + reserveBytes
                     + " bytes of reserve exceed the free space in " + log);
         }
     }

@@ -4,12 +4,13 @@ import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.SpaceState;
 import io.kvorum.spi.wal.WalFailedException;
 import io.kvorum.spi.wal.WalFullException;
 import io.kvorum.wal.chronicle.file.LackOfSpace;
 import io.kvorum.wal.chronicle.file.SegmentAppender;
-import io.kvorum.wal.chronicle.file.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class SegmentSupply implements AutoCloseable {
 
     private final SegmentMaker maker;
     private final SegmentSizes sizes;
-    private final SegmentFiles files;
+    private final Volume files;
     private final Path log;
     private final LogSpace space;
     private final NodeRuntime runtime;
@@ -64,7 +65,7 @@ public final class SegmentSupply implements AutoCloseable {
     private boolean closed;
 
     public SegmentSupply(
-            SegmentMaker maker, SegmentSizes sizes, SegmentFiles files, Path log, LogSpace space, NodeRuntime runtime) {
+            SegmentMaker maker, SegmentSizes sizes, Volume files, Path log, LogSpace space, NodeRuntime runtime) {
         this.maker = maker;
         this.sizes = sizes;
         this.files = files;
@@ -172,6 +173,7 @@ public final class SegmentSupply implements AutoCloseable {
     /** Deletes a segment that was taken out of the log, in the background. */
     public void discard(Segment segment) {
         released.add(segment);
+        segment.letGo();
         work.raise();
     }
 
@@ -183,13 +185,8 @@ public final class SegmentSupply implements AutoCloseable {
 
     private void work() {
         closeRetired();
-        try {
-            if (deleteReleased()) {
-                request();
-            }
-        } catch (IOException failure) {
-            // The segments are below the mark; if they are still there at the next start they are released again
-            LOG.warn("cannot delete released segments in {}", log, failure);
+        if (deleteReleased()) {
+            request();
         }
         makeSpare();
     }
@@ -255,23 +252,40 @@ public final class SegmentSupply implements AutoCloseable {
         });
     }
 
-    private boolean deleteReleased() throws IOException {
+    private boolean deleteReleased() {
         boolean any = false;
         synchronized (deleting) {
             // One at a time and in order, each durable before the next: a crash must never leave a hole
-            for (Segment segment = released.poll(); segment != null; segment = released.poll()) {
-                segment.letGo();
-                files.delete(segment.directory());
-                files.syncDirectory(log);
+            for (Segment segment = released.peek(); segment != null && delete(segment); segment = released.peek()) {
+                released.remove();
                 any = true;
             }
         }
         return any;
     }
 
+    /** Windows cannot delete a segment that a reader or its appender has open. */
+    private boolean delete(Segment segment) {
+        if (!segment.isClosed()) {
+            runtime.schedule(lane, RETRY_DELAY, work::raise);
+            return false;
+        }
+        closeRetired();
+        try {
+            Volumes.deleteRecursively(files, segment.directory());
+            files.syncDirectory(log);
+            return true;
+        } catch (IOException failure) {
+            LOG.warn("cannot delete released segment {}; the next release retries", segment, failure);
+            return false;
+        }
+    }
+
     private void closeRetired() {
-        for (SegmentAppender appender = retired.poll(); appender != null; appender = retired.poll()) {
-            closeQuietly(appender);
+        synchronized (deleting) {
+            for (SegmentAppender appender = retired.poll(); appender != null; appender = retired.poll()) {
+                closeQuietly(appender);
+            }
         }
     }
 
@@ -311,9 +325,7 @@ public final class SegmentSupply implements AutoCloseable {
         closeRetired();
         // Whoever opens the directory next must not find a segment that goes while he looks
         synchronized (deleting) {
-            for (Segment segment = released.poll(); segment != null; segment = released.poll()) {
-                segment.letGo();
-            }
+            released.clear();
         }
         if (unused != null) {
             maker.remove(unused);

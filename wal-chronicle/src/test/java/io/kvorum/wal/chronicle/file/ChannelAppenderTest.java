@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -64,36 +66,39 @@ final class ChannelAppenderTest {
         assertThat(file.writes).isZero();
     }
 
-    private static long append(ChannelAppender appender, int length) throws NoSpaceException {
+    private static long append(ChannelAppender appender, int length) throws VolumeFullException {
         byte[] payload = new byte[length];
         Arrays.fill(payload, (byte) ('a' + length % 26));
         return appender.append(HEAD, 0, HEAD.length, Bytes.wrap(payload));
     }
 
-    private static final class MemoryFile implements SegmentFile {
+    private static final class MemoryFile implements VolumeFile {
         private final byte[] content = new byte[8 << 20];
         private int writes;
         private boolean fails;
 
         @Override
-        public int read(ByteBuffer target, long position) {
+        public boolean read(ByteBuffer target, long position) {
             throw new UnsupportedOperationException("nothing is read here");
         }
 
         @Override
         public void write(ByteBuffer source, long position) throws IOException {
             if (fails) {
-                throw new NoSpaceException("No space left on device");
+                throw new VolumeFullException("No space left on device");
             }
             writes++;
             source.get(content, (int) position, source.remaining());
         }
 
         @Override
-        public void force(boolean withMetadata) {}
+        public void sync() {}
 
         @Override
-        public long size() {
+        public void truncate(long length) {}
+
+        @Override
+        public long length() {
             return content.length;
         }
 

@@ -2,6 +2,7 @@ package io.kvorum.wal.chronicle.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class NextPagesTest {
     @Test
     void nothingIsWrittenTwice() throws IOException {
         Path file = marked();
-        try (NextPages pages = new NextPages(new OperatingSystemFiles(), file, FILE_PAGES * PAGE)) {
+        try (NextPages pages = new NextPages(Volume.local(), file, FILE_PAGES * PAGE)) {
             pages.bring(10, 100);
             Files.write(file, marks());
             pages.bring(110, 100);
@@ -43,7 +44,7 @@ class NextPagesTest {
     /** Which pages hold zeros after a record in a file that had none. */
     private String written(long position, long length) throws IOException {
         Path file = marked();
-        try (NextPages pages = new NextPages(new OperatingSystemFiles(), file, FILE_PAGES * PAGE)) {
+        try (NextPages pages = new NextPages(Volume.local(), file, FILE_PAGES * PAGE)) {
             pages.bring(position, length);
         }
         byte[] content = Files.readAllBytes(file);

@@ -44,6 +44,8 @@ public final class SimulatedDisk {
      * {@link #open}, but has its own names. A power failure loses, tears and reorders its unsynced pages and directory entries. Like
      * Windows, it refuses to delete, rename or replace an open file. After a {@link #crash} it throws {@link SimulatedCrash}; call this
      * method again for the restarted node.
+     *
+     * <p>Nothing else runs in a simulation while a task waits, so {@link Volume#awaitSpace} at random either lifts the capacity or fails.
      */
     @Experimental
     public synchronized Volume volume() {
@@ -199,6 +201,14 @@ public final class SimulatedDisk {
             discardListeners.clear();
         }
         listeners.forEach(Runnable::run);
+    }
+
+    synchronized boolean mayFreeSpace() {
+        boolean freed = random.nextBoolean();
+        if (freed) {
+            capacity = Long.MAX_VALUE;
+        }
+        return freed;
     }
 
     int life() {

@@ -110,6 +110,13 @@ record SimulatedVolume(SimulatedDisk disk, FileTree tree, int life) implements V
     }
 
     @Override
+    public void awaitSpace() throws IOException {
+        if (!disk.mayFreeSpace()) {
+            throw injected(new IOException("the disk stays full"));
+        }
+    }
+
+    @Override
     public boolean overwritesInPlace(Path directory) {
         return true;
     }
@@ -130,6 +137,12 @@ record SimulatedVolume(SimulatedDisk disk, FileTree tree, int life) implements V
             handle.locks = true;
             return handle;
         }
+    }
+
+    /** The cause tells a simulation that a member may stop because of this failure. */
+    private static IOException injected(IOException failure) {
+        failure.initCause(new DiskFailure("injected fault"));
+        return failure;
     }
 
     private Optional<Node> find(Path path) {
@@ -223,12 +236,12 @@ record SimulatedVolume(SimulatedDisk disk, FileTree tree, int life) implements V
         public void write(ByteBuffer source, long position) throws IOException {
             modify(Kind.WRITE, () -> {
                 if (disk.takeWriteFailure()) {
-                    throw new IOException("write to " + path + " failed");
+                    throw injected(new IOException("write to " + path + " failed"));
                 }
                 content().write(source, position, disk.free());
             });
             if (source.hasRemaining()) {
-                throw new VolumeFullException(path + ": No space left on device");
+                throw injected(new VolumeFullException(path + ": No space left on device"));
             }
         }
 
@@ -253,7 +266,7 @@ record SimulatedVolume(SimulatedDisk disk, FileTree tree, int life) implements V
             volume.step(Kind.SYNC, path, () -> {
                 if (disk.takeSyncFailure()) {
                     content().breakSync();
-                    throw new IOException("sync of " + path + " failed");
+                    throw injected(new IOException("sync of " + path + " failed"));
                 }
                 content().sync();
             });

@@ -1,5 +1,6 @@
 package io.kvorum.simulation.measure;
 
+import io.kvorum.engine.config.Upkeep;
 import io.kvorum.simulation.node.NodeWatch;
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.simulation.node.SimulatedNode;
@@ -58,6 +59,7 @@ final class MeasuredCluster implements NodeWatch {
         for (int from = 0; from < founders.size(); from++) {
             nodes.add(new SimulatedNode(simulation, network, parts, founders.get(from), bootstrap, this));
             nodes.get(from).setSyncTime(scenario.sync());
+            nodes.get(from).setUpkeep(Upkeep.DEFAULT);
             for (int to = 0; to < founders.size(); to++) {
                 network.setLatency(founders.get(from).id(), founders.get(to).id(), scenario.latency(from, to));
             }

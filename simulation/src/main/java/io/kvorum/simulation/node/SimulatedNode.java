@@ -104,6 +104,7 @@ public final class SimulatedNode {
     private boolean promised;
     private boolean powered;
     private boolean forced;
+    private Upkeep upkeep = new Upkeep(Duration.ofSeconds(5), true, Duration.ofSeconds(4), Duration.ofSeconds(3), true);
     private Reconfiguration reconfiguration = new Reconfiguration(true, 1);
 
     /** A node that is a cluster by itself. */
@@ -154,6 +155,11 @@ public final class SimulatedNode {
         checkpoint = CheckpointFiles.inMemory();
         exportPositions = CheckpointFiles.inMemory().full();
         disk = newDisk();
+    }
+
+    /** Takes effect at the next start. */
+    public void setUpkeep(Upkeep other) {
+        upkeep = other;
     }
 
     /** Takes effect at the next start. */
@@ -446,7 +452,7 @@ public final class SimulatedNode {
                 new CompactionPace(50, Duration.ofMillis(10), HistoryRetention.ALL),
                 reconfiguration,
                 AUTHENTICATION,
-                new Upkeep(Duration.ofSeconds(5), true, Duration.ofSeconds(4), Duration.ofSeconds(3), true));
+                upkeep);
     }
 
     private record NodeExporterContext(NodeRuntime runtime, long clusterId, MemberId memberId)

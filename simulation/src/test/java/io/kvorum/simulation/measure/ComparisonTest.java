@@ -3,6 +3,7 @@ package io.kvorum.simulation.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.within;
 
 import io.kvorum.raft.RaftPlugin;
 import io.kvorum.simulation.DefaultParts;
@@ -52,9 +53,22 @@ final class ComparisonTest {
     }
 
     @Test
+    void theCostOfAWriteFollowsFromRaftsMessages() {
+        assertThat(cells(scenario("site a 5; rtt a a 0 ms")))
+                .endsWith(
+                        // For each of four followers: the entry, its acknowledgement, and the commit index.
+                        "12.0",
+                        // These have 38 + 13 + 294 (the command), 18 and 38 bytes.
+                        "1604.0",
+                        "5.0",
+                        // Ten heartbeats to each follower, and their responses.
+                        "80.0");
+    }
+
+    @Test
     void fiveMembersInThreeSites() {
         Comparison comparison = Comparison.withRaft(Scenario.threeSites(5), "again", RAFT);
-        System.out.println(comparison.toMarkdown());
+
         assertThat(comparison.rows())
                 .allSatisfy(row ->
                         assertThat(row.values().get(1)).isEqualTo(row.values().get(0)));
@@ -70,6 +84,9 @@ final class ComparisonTest {
                         "60.0 ms",
                         "120.0 ms",
                         "140.0 ms");
+        // Raft probes a follower that answers a heartbeat (every 100 ms) while an entry is unacknowledged.
+        double probes = (2.5 + 62 + 62 + 82) / 100;
+        assertThat(comparison.rows().get(6).values().get(0)).hasValueCloseTo(4 * 3 + 2 * probes, within(0.2));
         assertThat(comparison.toMarkdown())
                 .containsPattern("\\| commit latency in west +\\| +122.0 ms \\| +122.0 ms \\|");
     }

@@ -101,10 +101,16 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The plug-in report gets these two from the test class path of the plug-in's project -->
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-tck</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-simulation</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -142,6 +148,30 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+      </plugin>
+      <!-- Records the commit for the plug-in report. The file stays empty without Git or outside a clone -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false" outputproperty="commit"
+                      errorproperty="git.error" resultproperty="git.status">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
+                </exec>
+                <property name="commit" value=""/>
+                <echo file="${project.build.outputDirectory}/io/kvorum/benchmarks/report/commit.txt" message="${commit}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- The scripts beside this file run what is listed here, without Maven -->
       <plugin>

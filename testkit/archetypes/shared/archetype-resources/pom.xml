@@ -139,11 +139,7 @@
       <id>compare</id>
       <properties>
         <compare.settings>--@flag@=${artifactId}</compare.settings>
-#if ("@point@" == "peer-transport")
-        <compare.options>--members=3</compare.options>
-#else
-        <compare.options>--members=1</compare.options>
-#end
+        <compare.options/>
         <seeds>20</seeds>
         <!-- A new directory for each build, so that the report never shows the tests of an earlier one -->
         <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
@@ -237,10 +233,11 @@
                 </goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
                   <commandlineArgs>-Dslf4j.internal.verbosity=ERROR -Xmx1g -XX:+UseParallelGC
-                    -cp target/load-generator/*:target/kvorum-${kvorum.version}/lib/*
+                    -cp target/load-generator/*:target/kvorum-${kvorum.version}/lib/*:%classpath
                     io.kvorum.benchmarks.report.PluginReport --launcher=target/kvorum-${kvorum.version}/bin/kvorum
-                    --plugins=target/plugins --test-reports=${compare.tests} --durable=@simulated@
+                    --plugins=target/plugins --test-reports=${compare.tests} --durable=@simulated@ --seeds=${seeds}
                     "${project.artifactId}=${compare.settings}" ${compare.options}</commandlineArgs>
                 </configuration>
               </execution>

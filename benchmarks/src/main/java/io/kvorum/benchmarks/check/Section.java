@@ -1,22 +1,39 @@
 package io.kvorum.benchmarks.check;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The result of a {@link Check}. All strings are plain text.
+ * The result of a {@link Check}. All strings but diagrams are plain text.
  *
  * @param summary a sentence or two: what was run, or why it was not
- * @param complete false if the check, or a part of it, was not run
+ * @param gaps what the check did not test; any gap keeps it from passing
  */
-public record Section(String summary, boolean complete, List<Failure> failures, List<Table> tables) {
+public record Section(String summary, List<Gap> gaps, List<Failure> failures, List<Table> tables) {
     /**
      * A fault of the plug-in.
      *
      * @param message one sentence; the verdict repeats that of each check's first failure
      * @param details a log or a stack trace; may be empty
      * @param replayCommand the shell command that repeats the failing run
+     * @param diagram an SVG element with the events before the fault; may be empty
      */
-    public record Failure(String message, String details, String replayCommand) {}
+    public record Failure(String message, String details, String replayCommand, String diagram) {
+        public Failure(String message, String details, String replayCommand) {
+            this(message, details, replayCommand, "");
+        }
+    }
+
+    /**
+     * Something that was not tested.
+     *
+     * @param requested whether an option asked for it, as {@code --cuts=5} does
+     */
+    public record Gap(String message, boolean requested) {
+        public Gap(String message) {
+            this(message, false);
+        }
+    }
 
     /** From best to worst. */
     public enum Outcome {
@@ -26,18 +43,23 @@ public record Section(String summary, boolean complete, List<Failure> failures, 
     }
 
     public Section {
+        gaps = List.copyOf(gaps);
         failures = List.copyOf(failures);
         tables = List.copyOf(tables);
     }
 
     public static Section notRun(String reason) {
-        return new Section("Not run: " + reason, false, List.of(), List.of());
+        return new Section("Not run: " + reason, List.of(new Gap("Not run: " + reason)), List.of(), List.of());
+    }
+
+    public Section withGaps(List<Gap> more) {
+        return new Section(summary, Stream.concat(more.stream(), gaps.stream()).toList(), failures, tables);
     }
 
     public Outcome outcome() {
         if (!failures.isEmpty()) {
             return Outcome.FAILED;
         }
-        return complete ? Outcome.PASSED : Outcome.INCOMPLETE;
+        return gaps.isEmpty() ? Outcome.PASSED : Outcome.INCOMPLETE;
     }
 }

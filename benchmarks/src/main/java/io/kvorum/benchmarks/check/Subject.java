@@ -3,6 +3,8 @@ package io.kvorum.benchmarks.check;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
@@ -10,11 +12,20 @@ import java.util.function.UnaryOperator;
  *
  * @param baseline has the default plug-ins, and is used only to compare performance
  * @param candidates the configurations under test; a generated project has one
+ * @param configurations by the name of the candidate
  * @param commandLine turns options of the report into a shell command that runs it with them
  */
-public record Subject(ServerCommand baseline, List<ServerCommand> candidates, UnaryOperator<String> commandLine) {
+public record Subject(
+        ServerCommand baseline,
+        List<ServerCommand> candidates,
+        Map<String, Configuration> configurations,
+        UnaryOperator<String> commandLine) {
     public Subject {
         candidates = List.copyOf(candidates);
+    }
+
+    public Configuration configuration(ServerCommand candidate) {
+        return Objects.requireNonNull(configurations.get(candidate.name()));
     }
 
     /** The baseline, followed by the candidates that differ from it. */

@@ -8,6 +8,9 @@ import java.util.OptionalDouble;
 
 /** A table that compares each server with the first one, the baseline, figure by figure. */
 public final class BaselineReport {
+    /** Fewer rounds do not show how much of a difference is noise. */
+    public static final int CONCLUSIVE_ROUNDS = 3;
+
     /** Smaller ratios would be printed as 1.0. */
     private static final double RATIO_MIN = 1.05;
 
@@ -20,11 +23,29 @@ public final class BaselineReport {
     }
 
     String table() {
-        return measurements().markdown(" --- ");
+        return table(this::difference).markdown(" --- ");
     }
 
+    /** Labels only the differences that exceed the noise. The baseline should have been measured twice in each round. */
     public Table measurements() {
-        return comparison.byFigure(comparison::shownWithRange, other -> other + " vs. " + baseline, this::difference);
+        return table(this::differenceBeyondNoise);
+    }
+
+    private Table table(Comparison.CellText difference) {
+        return comparison.byFigure(comparison::shownWithRange, other -> other + " vs. " + baseline, difference);
+    }
+
+    /** The noise is the largest ratio between two runs of the baseline. The two servers' closest runs must differ by more. */
+    private String differenceBeyondNoise(String workload, String other, Figure figure) {
+        List<Double> first = comparison.rounds(workload, baseline, figure);
+        List<Double> second = comparison.rounds(workload, other, figure);
+        if (second.size() < CONCLUSIVE_ROUNDS) {
+            return "too few rounds";
+        }
+        double lowest = Collections.min(first);
+        double highest = Collections.max(first);
+        double distance = Math.max(Collections.min(second) / highest, lowest / Collections.max(second));
+        return distance > highest / lowest ? difference(workload, other, figure) : "within the noise";
     }
 
     private String difference(String workload, String other, Figure figure) {

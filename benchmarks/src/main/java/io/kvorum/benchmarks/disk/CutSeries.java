@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.disk;
 
+import com.google.common.base.Joiner;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.File;
 import java.io.IOException;
@@ -10,10 +11,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Consecutive power cuts of one member, beginning with empty disks. Each cut hits the process that recovered from the
- * previous one.
+ * Consecutive power cuts of all members at once, beginning with empty disks. Each cut hits the processes that recovered
+ * from the previous one.
  *
- * <p>The log has its own file system. On a shared one, the log's syncs would commit the file system's journal, and with
+ * <p>Each storage and each log has its own file system. On a shared one, the log's syncs would commit the file system's journal, and with
  * it the storage's unsynced renames.
  */
 final class CutSeries implements AutoCloseable {
@@ -23,7 +24,9 @@ final class CutSeries implements AutoCloseable {
         TRUNCATION("log truncation"),
         WRITES("writes"),
         COMPACTION("compaction"),
-        DEFRAGMENTATION("defragmentation");
+        DEFRAGMENTATION("defragmentation"),
+        /** A follower has just installed a snapshot. Needs three members, so it has its own series. */
+        SNAPSHOT("catch-up from a snapshot");
 
         final String label;
 
@@ -33,7 +36,8 @@ final class CutSeries implements AutoCloseable {
 
         /** The activity of a cut, counted from 0 in its series. */
         static Activity of(int cut) {
-            return cut == 0 ? FIRST_START : values()[1 + (cut - 1) % (values().length - 1)];
+            List<Activity> cycle = List.of(TRUNCATION, WRITES, COMPACTION, DEFRAGMENTATION);
+            return cut == 0 ? FIRST_START : cycle.get((cut - 1) % cycle.size());
         }
     }
 
@@ -50,9 +54,13 @@ final class CutSeries implements AutoCloseable {
             "--index-checkpoint-bytes=65536",
             "--compaction-batch-limit=20");
 
-    final CheckedMember member;
+    final CheckedCluster cluster;
+
+    /** The cuts before which a follower really installed a snapshot. */
+    int snapshots;
+
     private final PrivateMounts mounts;
-    private final List<LoopDisk> disks;
+    private final List<LoopDisk> disks = new ArrayList<>();
     private final SplittableRandom random;
 
     CutSeries(
@@ -65,35 +73,45 @@ final class CutSeries implements AutoCloseable {
             throws IOException {
         this.mounts = mounts;
         random = new SplittableRandom(seed);
-        LoopDisk data = new LoopDisk(mounts, "storage", type, DISK_MEBIBYTES);
-        LoopDisk log = new LoopDisk(mounts, "log", type, DISK_MEBIBYTES);
-        disks = List.of(data, log);
+        for (int i = 0; i < command.members(); i++) {
+            disks.add(new LoopDisk(mounts, "storage-m" + i, type, DISK_MEBIBYTES));
+            disks.add(new LoopDisk(mounts, "log-m" + i, type, DISK_MEBIBYTES));
+        }
         List<String> flags = new ArrayList<>(FLAGS);
-        flags.addAll(CheckedMember.directoryFlags(usesWal, data, log));
-        member = new CheckedMember(command, mounts, flags, random.nextLong(), progress);
+        flags.addAll(CheckedCluster.directoryFlags(
+                usesWal,
+                mounts.directory().resolve("storage-{name}"),
+                mounts.directory().resolve("log-{name}")));
+        cluster = new CheckedCluster(command, mounts, flags, random.nextLong(), progress);
     }
 
-    /** Cuts the power, restarts the member and verifies its keys. */
+    /** Cuts the power, restarts the members and verifies their keys. */
     void cutDuring(Activity activity) throws Violation, IOException, InterruptedException {
-        LedgerClient client = member.client;
+        LedgerClient client = cluster.client;
         switch (activity) {
             case FIRST_START -> cutFirstStart();
             case TRUNCATION -> cutUnderLoad(activity, 0, client::writePadded, random.nextInt(40, 80));
             case WRITES -> cutUnderLoad(activity, 3, client::write, random.nextInt(1, 40));
             case COMPACTION -> cutUnderLoad(activity, 2, client::compact, random.nextInt(3));
             case DEFRAGMENTATION -> cutUnderLoad(activity, 2, client::defragment, random.nextInt(3));
+            case SNAPSHOT -> {
+                cluster.verify("its start");
+                snapshots += cluster.catchUpFollower() ? 1 : 0;
+                // Without load, because the next flush would make up for a sync that the installation omitted.
+                cutPower();
+            }
         }
         for (LoopDisk disk : disks) {
             disk.remount();
         }
-        member.recover();
+        cluster.recover();
     }
 
     /** The number of files measures the progress of a start, whatever the speed of the machine. */
     private void cutFirstStart() throws Violation, IOException, InterruptedException {
-        int files = countFiles() + random.nextInt(2, FIRST_FILES_MAX);
-        try (RequestLoop writer = new RequestLoop(1, member.client::write)) {
-            member.await(Activity.FIRST_START.label, writer, () -> writer.successes() > 0 || countFiles() >= files);
+        int files = countFiles() + random.nextInt(2, FIRST_FILES_MAX * disks.size() / 2);
+        try (RequestLoop writer = new RequestLoop(1, cluster.client::write)) {
+            cluster.await(Activity.FIRST_START.label, writer, () -> writer.successes() > 0 || countFiles() >= files);
             cutPower();
         }
     }
@@ -115,26 +133,26 @@ final class CutSeries implements AutoCloseable {
 
     private void cutUnderLoad(Activity activity, int writers, Runnable request, int repetitions)
             throws Violation, IOException, InterruptedException {
-        member.complete("a write", 1, member.client::write);
-        try (RequestLoop writes = new RequestLoop(writers, member.client::write);
+        cluster.complete("a write", 1, cluster.client::write);
+        try (RequestLoop writes = new RequestLoop(writers, cluster.client::write);
                 RequestLoop loop = new RequestLoop(1, request)) {
-            member.await(activity.label, loop, () -> loop.successes() >= repetitions && writes.successes() >= writers);
+            cluster.await(activity.label, loop, () -> loop.successes() >= repetitions && writes.successes() >= writers);
             Thread.sleep(random.nextInt(60));
             cutPower();
         }
     }
 
     private void cutPower() throws IOException, InterruptedException {
-        // Suspended, the member loses both disks at the same instant and cannot react to their I/O errors.
-        Mounts.INHERITED.run("sh", "-c", "kill -STOP " + member.pid());
+        // Suspended, the members lose all disks at the same instant and cannot react to their I/O errors.
+        Mounts.INHERITED.run("sh", "-c", "kill -STOP " + Joiner.on(' ').join(cluster.pids()));
         for (LoopDisk disk : disks) {
             disk.cutPower();
         }
-        member.kill();
+        cluster.kill();
     }
 
     @Override
     public void close() {
-        member.close();
+        cluster.close();
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Fills a member's disks in turn, and checks that it rejects writes, serves reads, and resumes when there is space again. */
+/** Fills a server's disks in turn, and checks that it rejects writes, serves reads, and resumes when there is space again. */
 public final class FullDiskCheck implements Check {
     private static final int DISK_MEBIBYTES = 512;
     /** Less than the 64 MiB below which a member raises NOSPACE. */
@@ -42,79 +42,87 @@ public final class FullDiskCheck implements Check {
         List<Section.Failure> failures = new ArrayList<>();
         List<List<Table.Cell>> rows = new ArrayList<>();
         for (ServerCommand candidate : subject.candidates()) {
-            boolean usesWal = CheckedMember.usesWal(candidate);
+            boolean usesWal = subject.configuration(candidate).usesWal();
             try (PrivateMounts mounts = new PrivateMounts();
-                    ScratchDisk data = disk(mounts, "storage");
-                    ScratchDisk log = disk(mounts, "log");
-                    CheckedMember member = new CheckedMember(
-                            candidate, mounts, CheckedMember.directoryFlags(usesWal, data, log), 0, progress)) {
+                    ScratchDisk data = disk(mounts, "storage", candidate.members() * DISK_MEBIBYTES);
+                    ScratchDisk log = disk(mounts, "log", candidate.members() * DISK_MEBIBYTES);
+                    CheckedCluster cluster = new CheckedCluster(
+                            candidate,
+                            mounts,
+                            CheckedCluster.directoryFlags(usesWal, data.root(), log.root()),
+                            0,
+                            progress)) {
                 String situation = "full storage disk";
                 try {
                     progress.accept(candidate.name() + ": " + situation);
-                    member.awaitStart();
-                    member.complete("the first writes", 100, member.client::write);
-                    rows.add(Table.row(candidate.name(), "storage", exhaustStorage(member, data)));
-                    fillAndResume(member, data);
+                    cluster.verify("its first start");
+                    cluster.complete("the first writes", 100, cluster.client::write);
+                    rows.add(Table.row(candidate.name(), "storage", exhaustStorage(cluster, data)));
+                    fillAndResume(cluster, data);
                     situation = "full log disk";
                     progress.accept(candidate.name() + ": " + situation);
-                    rows.add(Table.row(candidate.name(), "log", exhaustLog(member, log)));
-                    fillAndResume(member, log);
+                    rows.add(Table.row(candidate.name(), "log", exhaustLog(cluster, log)));
+                    fillAndResume(cluster, log);
                     situation = "restart after full disks";
-                    member.kill();
-                    member.recover();
+                    cluster.kill();
+                    cluster.recover();
                 } catch (Violation violation) {
-                    failures.add(member.failure(situation, violation, subject.replayCommand(this, "")));
+                    failures.add(cluster.failure(situation, violation, subject.replayCommand(this, "")));
                 }
             }
         }
         String summary =
-                "This check fills the storage's disk and then the log's disk of a single member. The member must raise NOSPACE for the storage, serve reads, resume writes without a restart once there is space, and lose nothing.";
+                "This check fills the storage's disk and then the log's disk, for all members at once. The server must reject writes, serve reads, resume writes without a restart once there is space, and lose nothing.";
         return new Section(
                 summary,
-                true,
+                List.of(),
                 failures,
                 List.of(new Table("Rejected writes", List.of("configuration", "full disk", "error"), rows)));
     }
 
     /** A tmpfs, because ext4 reserves blocks for root, and the member runs as root here. */
-    private static ScratchDisk disk(PrivateMounts mounts, String name) throws IOException {
-        return new ScratchDisk(
-                mounts, mounts.directory().resolve(name), "tmpfs", DISK_MEBIBYTES, "size=" + DISK_MEBIBYTES + "m");
+    private static ScratchDisk disk(PrivateMounts mounts, String name, int mebibytes) throws IOException {
+        return new ScratchDisk(mounts, mounts.directory().resolve(name), "tmpfs", mebibytes, "size=" + mebibytes + "m");
     }
 
-    private static String exhaustStorage(CheckedMember member, ScratchDisk disk)
+    private static String exhaustStorage(CheckedCluster cluster, ScratchDisk disk)
             throws Violation, InterruptedException {
         disk.occupy(disk.freeBytes() - LOW_BYTES);
         AtomicInteger alarms = new AtomicInteger();
         try (RequestLoop writes = new RequestLoop(1, () -> {
-            alarms.set(member.client.spaceAlarms().size());
-            member.client.write();
+            alarms.set(cluster.client.spaceAlarms().size());
+            cluster.client.write();
         })) {
-            member.await("raising the NOSPACE alarm", writes, () -> writes.failures() > 0 && alarms.get() > 0);
+            // In a cluster, each member rejects writes without an alarm, which would stop the others too.
+            int expected = cluster.pids().size() == 1 ? 1 : 0;
+            cluster.await(
+                    "reporting the full disk",
+                    writes,
+                    () -> writes.lastError().startsWith("RESOURCE_EXHAUSTED") && alarms.get() >= expected);
             return writes.lastError();
         }
     }
 
-    private static String exhaustLog(CheckedMember member, ScratchDisk disk) throws Violation, InterruptedException {
+    private static String exhaustLog(CheckedCluster cluster, ScratchDisk disk) throws Violation, InterruptedException {
         disk.occupy(disk.freeBytes() - LOW_BYTES);
-        try (RequestLoop writes = new RequestLoop(1, member.client::writePadded)) {
-            member.await("large writes", writes, () -> writes.failures() > 0 || writes.successes() >= LOG_WRITES_MAX);
+        try (RequestLoop writes = new RequestLoop(1, cluster.client::writePadded)) {
+            cluster.await("large writes", writes, () -> writes.failures() > 0 || writes.successes() >= LOG_WRITES_MAX);
             return writes.lastError();
         }
     }
 
-    private static void fillAndResume(CheckedMember member, ScratchDisk disk) throws Violation, InterruptedException {
+    private static void fillAndResume(CheckedCluster cluster, ScratchDisk disk) throws Violation, InterruptedException {
         disk.fill();
-        try (RequestLoop writes = new RequestLoop(4, member.client::write)) {
-            member.await("writes without free space", writes, () -> writes.successes() + writes.failures() >= 8);
+        try (RequestLoop writes = new RequestLoop(4, cluster.client::write)) {
+            cluster.await("writes without free space", writes, () -> writes.successes() + writes.failures() >= 8);
         }
-        member.verify();
+        cluster.verify("a read");
         disk.makeRoom();
-        member.complete("writes after space was freed", 5, () -> {
-            member.client.spaceAlarms().forEach(member.client::disarm);
-            member.client.writePadded();
+        cluster.complete("writes after space was freed", 5, () -> {
+            cluster.client.spaceAlarms().forEach(cluster.client::disarm);
+            cluster.client.writePadded();
         });
-        member.complete("a compaction after space was freed", 1, member.client::compact);
-        member.verify();
+        cluster.complete("a compaction after space was freed", 1, cluster.client::compact);
+        cluster.verify("a read");
     }
 }

@@ -1,7 +1,9 @@
 package io.kvorum.benchmarks.disk;
 
 import io.kvorum.benchmarks.check.Check;
+import io.kvorum.benchmarks.check.Configuration;
 import io.kvorum.benchmarks.check.Section;
+import io.kvorum.benchmarks.check.Section.Gap;
 import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.disk.CutSeries.Activity;
@@ -11,27 +13,40 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Cuts the power of a member's disks, and checks that it recovers every acknowledged put and deletion. */
+/** Cuts the power of a server's disks, and checks that it recovers every acknowledged put and deletion. */
 public final class PowerCutCheck implements Check {
     private static final int DEFAULT_CUTS = 40;
     /** Enough to find a removed fsync in each of the shipped plug-ins. */
     private static final int CONCLUSIVE_CUTS = 20;
+
+    private static final int CONCLUSIVE_SNAPSHOT_CUTS = 2;
+
+    private static final String LIMITS =
+            " These cuts cannot show the effects of partial write-back, where only some unsynced pages reach the disk,"
+                    + " or of a drive that tears or reorders writes. Data outside the data and log directories does not lose power.";
     /** Leaves time for the last cut to finish within three minutes. */
     private static final Duration DEFAULT_TIME = Duration.ofSeconds(165);
 
     @Option(
             names = "--cuts",
-            description = "Power cuts for each configuration. Default: 40, or as many as fit into 3 minutes in total.")
+            description = "Power cuts for each configuration. Default: 20, and up to 40 within 3 minutes in total.")
     private @Nullable Integer cuts;
+
+    @Option(
+            names = "--snapshot-cuts",
+            description = "Further cuts, each after a follower has installed a snapshot. Default: ${DEFAULT-VALUE}.")
+    private int snapshotCuts = CONCLUSIVE_SNAPSHOT_CUTS;
 
     @Option(
             names = "--seed",
@@ -51,6 +66,7 @@ public final class PowerCutCheck implements Check {
         final Map<FileSystemType, Integer> cutsByType = new EnumMap<>(FileSystemType.class);
         Optional<Section.Failure> failure = Optional.empty();
         long writes;
+        int snapshots;
     }
 
     @Override
@@ -66,6 +82,7 @@ public final class PowerCutCheck implements Check {
     @Override
     public void configure() {
         Check.require(cuts == null || cuts >= 1, "--cuts must be at least 1");
+        Check.require(snapshotCuts >= 0, "--snapshot-cuts must not be negative");
         Check.require(!fileSystems.isEmpty(), "--file-systems must not be empty");
     }
 
@@ -79,7 +96,13 @@ public final class PowerCutCheck implements Check {
         List<Section.Failure> failures = new ArrayList<>();
         List<List<Table.Cell>> rows = new ArrayList<>();
         int total = 0;
-        boolean complete = true;
+        List<Gap> gaps = new ArrayList<>();
+        if (cuts != null && cuts < CONCLUSIVE_CUTS || snapshotCuts < CONCLUSIVE_SNAPSHOT_CUTS) {
+            gaps.add(new Gap(
+                    "Too few cuts: a verdict needs --cuts=" + CONCLUSIVE_CUTS + " and --snapshot-cuts="
+                            + CONCLUSIVE_SNAPSHOT_CUTS + ".",
+                    true));
+        }
         for (ServerCommand candidate : subject.candidates()) {
             long now = System.nanoTime();
             Tally tally = cut(
@@ -90,13 +113,17 @@ public final class PowerCutCheck implements Check {
             tally.failure.ifPresent(failures::add);
             rows.add(row(candidate, tally));
             total += tally.cuts.size();
-            complete &= cuts != null || tally.failure.isPresent() || tally.cuts.size() >= CONCLUSIVE_CUTS;
+            if (tally.failure.isEmpty() && tally.snapshots < Collections.frequency(tally.cuts, Activity.SNAPSHOT)) {
+                gaps.add(new Gap(candidate.name()
+                        + ": a follower caught up without a snapshot, so no cut followed an installation."
+                        + " Choose settings with which the consensus releases its log sooner."));
+            }
         }
-        String summary = "Power cuts of a single member: " + total + ", with seed " + seed
-                + ". A cut discards all unsynced data, and the member must then recover every acknowledged put and deletion."
+        String summary = "Power cuts: " + total + ", with seed " + seed
+                + ". A cut discards all unsynced data of all members, and the server must then recover every acknowledged put and deletion."
                 + (failures.isEmpty() ? "" : " If it lost data, a file or a directory was probably not synced.")
-                + (complete ? "" : " Too few cuts fit into the time limit; run with --cuts=" + CONCLUSIVE_CUTS + ".");
-        return new Section(summary, complete, failures, List.of(new Table("Cuts", headings(), rows)));
+                + LIMITS;
+        return new Section(summary, gaps, failures, List.of(new Table("Cuts", headings(), rows)));
     }
 
     /** Why this machine cannot cut the power of a file system; empty if it can. */
@@ -107,37 +134,57 @@ public final class PowerCutCheck implements Check {
     private Tally cut(Subject subject, ServerCommand candidate, long deadline, Consumer<String> progress)
             throws IOException, InterruptedException {
         Tally tally = new Tally();
-        boolean usesWal = CheckedMember.usesWal(candidate);
         for (int number = 0; continues(tally, deadline); number++) {
-            FileSystemType type = fileSystems.get(number % fileSystems.size());
-            try (PrivateMounts mounts = new PrivateMounts();
-                    CutSeries series = new CutSeries(candidate, usesWal, mounts, type, seed + number, progress)) {
-                for (int i = 0; i < CutSeries.CUTS && continues(tally, deadline); i++) {
-                    Activity activity = Activity.of(i);
-                    tally.cuts.add(activity);
-                    tally.cutsByType.merge(type, 1, Integer::sum);
-                    String situation = "power cut " + tally.cuts.size() + " on " + type + " during " + activity.label;
-                    progress.accept(candidate.name() + ": " + situation);
-                    try {
-                        series.cutDuring(activity);
-                    } catch (Violation violation) {
-                        // The replay begins with the failed series, and makes more cuts because thread timing varies.
-                        String options =
-                                "--seed=" + (seed + number) + " --file-systems=" + type + " --cuts=" + CONCLUSIVE_CUTS;
-                        tally.failure = Optional.of(
-                                series.member.failure(situation, violation, subject.replayCommand(this, options)));
-                    }
-                }
-                tally.writes += series.member.ledger.count();
+            Stream<Activity> activities = IntStream.range(0, CutSeries.CUTS)
+                    .mapToObj(Activity::of)
+                    .takeWhile(next -> continues(tally, deadline));
+            runSeries(subject, candidate, number, tally, progress, activities);
+        }
+        if (subject.configuration(candidate).allowsOtherMembers()) {
+            ServerCommand cluster = candidate.withMembers(Math.max(candidate.members(), Configuration.CLUSTER_MEMBERS));
+            for (int number = 0; number < snapshotCuts && tally.failure.isEmpty(); number++) {
+                runSeries(subject, cluster, number, tally, progress, Stream.of(Activity.SNAPSHOT));
             }
         }
         return tally;
     }
 
+    private void runSeries(
+            Subject subject,
+            ServerCommand command,
+            int number,
+            Tally tally,
+            Consumer<String> progress,
+            Stream<Activity> activities)
+            throws IOException, InterruptedException {
+        FileSystemType type = fileSystems.get(number % fileSystems.size());
+        boolean usesWal = subject.configuration(command).usesWal();
+        try (PrivateMounts mounts = new PrivateMounts();
+                CutSeries series = new CutSeries(command, usesWal, mounts, type, seed + number, progress)) {
+            for (Iterator<Activity> remaining = activities.iterator(); remaining.hasNext(); ) {
+                Activity activity = remaining.next();
+                tally.cuts.add(activity);
+                tally.cutsByType.merge(type, 1, Integer::sum);
+                String situation = "power cut " + tally.cuts.size() + " on " + type + " during " + activity.label;
+                progress.accept(command.name() + ": " + situation);
+                try {
+                    series.cutDuring(activity);
+                } catch (Violation violation) {
+                    // The replay begins with the failed series, and makes more cuts because thread timing varies.
+                    String options = "--seed=" + (seed + number) + " --file-systems=" + type + " --cuts="
+                            + (activity == Activity.SNAPSHOT ? 1 : CONCLUSIVE_CUTS);
+                    tally.failure = Optional.of(
+                            series.cluster.failure(situation, violation, subject.replayCommand(this, options)));
+                }
+            }
+            tally.writes += series.cluster.ledger.count();
+            tally.snapshots += series.snapshots;
+        }
+    }
+
     private boolean continues(Tally tally, long deadline) {
-        int done = tally.cuts.size();
-        return tally.failure.isEmpty()
-                && (cuts == null ? done < DEFAULT_CUTS && System.nanoTime() < deadline : done < cuts);
+        int byDefault = System.nanoTime() < deadline ? DEFAULT_CUTS : CONCLUSIVE_CUTS;
+        return tally.failure.isEmpty() && tally.cuts.size() < (cuts == null ? byDefault : cuts);
     }
 
     private List<String> headings() {

@@ -1,7 +1,9 @@
 package io.kvorum.benchmarks.disk;
 
+import com.google.common.io.Closer;
 import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
+import io.kvorum.benchmarks.check.Section.Gap;
 import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Delays every sync of a member, and checks that it keeps serving and loses nothing. */
+/** Delays every sync of a server, and checks that it keeps serving and loses nothing. */
 public final class SlowDiskCheck implements Check {
     /** Longer than the default election timeout. */
     private static final Duration DELAY = Duration.ofMillis(1_500);
@@ -33,38 +35,42 @@ public final class SlowDiskCheck implements Check {
     @Override
     public Section run(Subject subject, Consumer<String> progress) throws InterruptedException {
         List<Section.Failure> failures = new ArrayList<>();
+        List<Gap> gaps = new ArrayList<>();
         List<List<Table.Cell>> rows = new ArrayList<>();
         for (ServerCommand candidate : subject.candidates()) {
             progress.accept(candidate.name() + ": delaying every sync");
-            try (CheckedMember member = new CheckedMember(candidate, Mounts.INHERITED, List.of(), 0, progress)) {
+            try (CheckedCluster cluster = new CheckedCluster(candidate, Mounts.INHERITED, List.of(), 0, progress)) {
                 try {
-                    rows.add(slowDown(candidate.name(), member));
+                    rows.add(slowDown(candidate.name(), cluster));
                 } catch (Violation violation) {
-                    failures.add(member.failure("slow disk", violation, subject.replayCommand(this, "")));
+                    failures.add(cluster.failure("slow disk", violation, subject.replayCommand(this, "")));
                 } catch (IOException refused) {
-                    return Section.notRun("this check needs strace and the permission to trace a process ("
-                            + refused.getMessage() + ").");
+                    gaps.add(new Gap("Not run: this check needs strace and the permission to trace a process ("
+                            + refused.getMessage() + ")."));
                 }
             }
         }
-        String summary = "This check delays every sync of a single member by " + DELAY.toMillis()
-                + " ms during writes and a compaction. The member must keep serving, without an election or a lost write.";
+        String summary = "This check delays every sync of every member by " + DELAY.toMillis()
+                + " ms during writes and a compaction. The server must keep serving, without an election or a lost write.";
         List<String> headings = List.of("configuration", "seconds", "acknowledged writes", "failed writes");
-        return new Section(summary, true, failures, List.of(new Table("With slow syncs", headings, rows)));
+        return new Section(summary, gaps, failures, List.of(new Table("With slow syncs", headings, rows)));
     }
 
-    private static List<Table.Cell> slowDown(String name, CheckedMember member)
+    private static List<Table.Cell> slowDown(String name, CheckedCluster cluster)
             throws Violation, IOException, InterruptedException {
-        member.awaitStart();
-        member.complete("the first writes", WRITES, member.client::write);
-        long term = member.verify();
+        cluster.verify("its first start");
+        cluster.complete("the first writes", WRITES, cluster.client::write);
+        long term = cluster.verify("a read");
         List<Table.Cell> row;
-        try (SlowSyncs slow = new SlowSyncs(member.pid(), DELAY)) {
+        try (Closer slow = Closer.create()) {
+            for (long pid : cluster.pids()) {
+                slow.register(new SlowSyncs(pid, DELAY));
+            }
             long start = System.nanoTime();
-            try (RequestLoop writes = new RequestLoop(CLIENTS, member.client::write);
-                    RequestLoop compactions = new RequestLoop(1, member.client::compact)) {
+            try (RequestLoop writes = new RequestLoop(CLIENTS, cluster.client::write);
+                    RequestLoop compactions = new RequestLoop(1, cluster.client::compact)) {
                 // A compaction flushes the storage, which may take more syncs than fit into the request timeout.
-                member.await(
+                cluster.await(
                         WRITES + " writes and a compaction",
                         writes,
                         () -> writes.successes() >= WRITES && compactions.successes() + compactions.failures() > 0);
@@ -74,14 +80,14 @@ public final class SlowDiskCheck implements Check {
                         writes.successes(),
                         writes.failures());
             }
-            long laterTerm = member.verify();
+            long laterTerm = cluster.verify("a read");
             if (laterTerm != term) {
                 throw new Violation("slow syncs caused an election: the term rose from " + term + " to " + laterTerm);
             }
         }
-        member.complete("a compaction at normal speed", 1, member.client::compact);
-        member.kill();
-        member.recover();
+        cluster.complete("a compaction at normal speed", 1, cluster.client::compact);
+        cluster.kill();
+        cluster.recover();
         return row;
     }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.disk;
 
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Delays every sync of a running process with strace's fault injection, until it is closed. */
-public final class SlowSyncs implements AutoCloseable {
+public final class SlowSyncs implements Closeable {
     private static final String CALLS = "fsync,fdatasync,msync";
 
     private final Process strace;

@@ -30,15 +30,18 @@ public record KubernetesTrial(int nodes, double compactionInterval) implements T
         scenario.seconds = 3 * compactionInterval;
         RunResult run = new RunResult(command.name());
         try (StartedServer server = new StartedServer(command, command.root())) {
-            new LoadRun(scenario, server, run, progress).run();
+            server.processes().supervise(() -> {
+                new LoadRun(scenario, server, run, progress).run();
+                if (run.get(Metric.FAILED_REQUESTS) > 0) {
+                    run.addProblem((long) run.get(Metric.FAILED_REQUESTS) + " requests timed out or were refused");
+                }
+                if (!run.problems().isEmpty()) {
+                    throw new IllegalStateException(String.join("; ", run.problems()));
+                }
+                return run;
+            });
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
-        }
-        if (run.get(Metric.FAILED_REQUESTS) > 0) {
-            run.addProblem((long) run.get(Metric.FAILED_REQUESTS) + " requests timed out or were refused");
-        }
-        if (!run.problems().isEmpty()) {
-            throw new IllegalStateException(String.join("; ", run.problems()));
         }
         return List.of(
                 new Result("Kubernetes: pod updates", Map.of(Figure.RATE, run.get(Metric.POD_RATE))),

@@ -40,6 +40,10 @@ final class StartedServer implements Target, AutoCloseable {
         client = StoreClient.onLoopback(member.address().port());
     }
 
+    MeasuredServer processes() {
+        return server;
+    }
+
     @Override
     public StoreClient client() {
         return client;

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.performance;
 
-import com.google.common.base.Throwables;
 import io.kvorum.archive.format.ArchiveException;
 import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
@@ -15,8 +14,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,15 +30,14 @@ import picocli.CommandLine.Option;
  * it comes from a candidate; from the baseline, it aborts the check.
  */
 public final class PerformanceCheck implements Check {
-    private static final int DEFAULT_ROUNDS = 3;
-    private static final Duration DEFAULT_TIME = Duration.ofMinutes(8);
+
     private static final int KEYS_MAX = 50_000_000;
 
     /** A replay may take as long as YCSB's six workloads together. */
     private static final int REPLAY_PERIODS = 6;
 
-    @Option(names = "--rounds", description = "Rounds of measurements. Default: 3, or as many as fit into 8 minutes.")
-    private @Nullable Integer rounds;
+    @Option(names = "--rounds", description = "Rounds of measurements. Default: ${DEFAULT-VALUE}.")
+    private int rounds = BaselineReport.CONCLUSIVE_ROUNDS;
 
     @Option(
             names = "--seconds",
@@ -50,9 +48,6 @@ public final class PerformanceCheck implements Check {
             names = "--store-keys",
             description = "YCSB records; the Kubernetes workload has a tenth as many pods. Default: ${DEFAULT-VALUE}.")
     private int keys = 20_000;
-
-    @Option(names = "--members", description = "Members of each measured server. Default: ${DEFAULT-VALUE}.")
-    private int members = 1;
 
     @Option(
             names = "--replay-archive",
@@ -77,10 +72,9 @@ public final class PerformanceCheck implements Check {
 
     @Override
     public void configure() {
-        Check.require(rounds == null || rounds >= 1, "--rounds must be at least 1");
+        Check.require(rounds >= 1, "--rounds must be at least 1");
         Check.require(seconds > 0, "--seconds must be positive");
         Check.require(keys >= 1 && keys <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
-        Check.require(members >= 1 && members <= 9, "--members must be between 1 and 9");
         trials.add(new YcsbTrial(keys, seconds));
         trials.add(new KubernetesTrial(Math.max(1, keys / 100), seconds));
         if (archive != null) {
@@ -99,13 +93,20 @@ public final class PerformanceCheck implements Check {
         Comparison comparison = new Comparison(
                 subject.servers().stream().map(ServerCommand::name).toList());
         Map<ServerCommand, Section.Failure> failures = new LinkedHashMap<>();
-        long start = System.nanoTime();
+        int members = subject.candidates().stream()
+                .mapToInt(ServerCommand::members)
+                .max()
+                .orElseThrow();
+        List<ServerCommand> order = new ArrayList<>(subject.servers());
+        if (order.size() > 1 && rounds >= BaselineReport.CONCLUSIVE_ROUNDS) {
+            order.add(subject.baseline());
+        }
         int round = 0;
-        while (failures.isEmpty() && hasAnotherRound(round, Duration.ofNanos(System.nanoTime() - start))) {
+        while (failures.isEmpty() && round < rounds) {
             round++;
             for (Trial trial : trials) {
-                for (ServerCommand server : subject.servers()) {
-                    if (failures.containsKey(server)) {
+                for (ServerCommand server : order) {
+                    if (failures.containsKey(server) || failures.keySet().containsAll(subject.candidates())) {
                         continue;
                     }
                     progress.accept(server.name() + ": " + trial.name() + ", round " + round);
@@ -120,6 +121,7 @@ public final class PerformanceCheck implements Check {
                     }
                 }
             }
+            Collections.rotate(order, 1);
         }
         String summary = String.format(
                 Locale.ROOT,
@@ -129,34 +131,29 @@ public final class PerformanceCheck implements Check {
                 keys,
                 ClientPool.CLIENTS,
                 seconds,
-                round == 1
-                        ? "One round does not show how much of a difference is noise."
-                        : "Each figure is the median, followed by the lowest and the highest round.");
+                round < BaselineReport.CONCLUSIVE_ROUNDS
+                        ? "These are too few rounds to tell a difference from noise."
+                        : "Each figure is the median, followed by the lowest and the highest run. The order of the servers rotates, and the baseline"
+                                + " runs twice in each round. A difference is labelled only if it exceeds the largest one between two runs of the baseline.");
         return new Section(
-                summary, true, List.copyOf(failures.values()), List.of(new BaselineReport(comparison).measurements()));
-    }
-
-    private boolean hasAnotherRound(int done, Duration elapsed) {
-        if (rounds != null) {
-            return done < rounds;
-        }
-        return done == 0
-                || done < DEFAULT_ROUNDS
-                        && elapsed.plus(elapsed.dividedBy(done)).compareTo(DEFAULT_TIME) < 0;
+                summary,
+                List.of(),
+                List.copyOf(failures.values()),
+                List.of(new BaselineReport(comparison).measurements()));
     }
 
     private Section.Failure failure(Subject subject, String situation, RuntimeException failure) {
-        String options = "--store-keys=" + keys + " --seconds=" + seconds + " --members=" + members
+        String options = "--store-keys=" + keys + " --seconds=" + seconds
                 + (archive == null ? "" : " --replay-archive=" + archive)
                 + (archiveKeyFile == null ? "" : " --replay-archive-key-file=" + archiveKeyFile);
         return new Section.Failure(
                 situation + ": " + reason(failure) + ".",
-                Throwables.getStackTraceAsString(failure),
+                String.valueOf(failure.getMessage()),
                 subject.replayCommand(this, options));
     }
 
     private static String reason(RuntimeException failure) {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        return message.lines().findFirst().orElse("").replace("; its log:", "");
+        return message.lines().findFirst().orElse("");
     }
 }

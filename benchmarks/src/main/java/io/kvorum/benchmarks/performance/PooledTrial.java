@@ -32,12 +32,8 @@ abstract class PooledTrial implements Trial {
             Map<Figure, Double> after = new EnumMap<>(Figure.class);
             try (ClientPool clients = new ClientPool(server.connect(CONNECTIONS), server.pids())) {
                 long before = writtenToDisk(server);
-                results.addAll(run(clients));
+                results.addAll(server.supervise(() -> run(clients)));
                 after.put(Figure.WRITTEN, (double) (writtenToDisk(server) - before) / clients.writtenBytes());
-            } catch (RuntimeException failure) {
-                server.members()
-                        .forEach(member -> failure.addSuppressed(new Exception("member log:\n" + member.log())));
-                throw failure;
             }
             long resident = server.pids().stream()
                     .mapToLong(ProcessUsage::residentBytes)

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ final class Environment {
         String version =
                 ProgramRun.of(List.of(launcher.toString(), "--version")).output();
         facts.put("server", version.replace("\n", "; "));
+        String commit = Environment.class.getResource("commit.txt") == null ? "" : Resources.text("commit.txt");
+        facts.put("Kvorum commit", commit.isBlank() ? "unknown" : commit);
+        facts.put("JVM options", jvmOptions(launcher));
         facts.put("Java", System.getProperty("java.vendor") + " " + Runtime.version());
         facts.put(
                 "system",
@@ -41,6 +45,20 @@ final class Environment {
                 "load average at the start",
                 Files.readString(Path.of("/proc/loadavg")).split(" ")[0]);
         return facts;
+    }
+
+    /** The server's options from its file and the environment, without secrets. */
+    private static String jvmOptions(Path launcher) throws IOException {
+        Path file = launcher.toRealPath().resolveSibling("../conf/jvm.options");
+        List<String> lines = new ArrayList<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+        lines.removeIf(line -> line.startsWith("#"));
+        Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "KVORUM_JAVA_OPTS", "_JAVA_OPTIONS")
+                .filter(System.getenv()::containsKey)
+                .forEach(name -> lines.add("; " + name + ": " + System.getenv(name)));
+        return String.join(" ", lines)
+                .replaceAll("(?i)((?:pass|secret|token|key)[\\w.]*=)\\S+", "$1***")
+                .replaceAll("\\s+", " ")
+                .strip();
     }
 
     /** The checksums of the plug-in's jars, which tie a report to a build. Symbolic links are not followed. */

@@ -32,7 +32,9 @@ final class HtmlPage {
     private void verdict(Report report) {
         add("<div class='verdict %s'><p><strong>%s</strong></p>", Report.word(report.outcome()), report.verdict());
         report.firstFailures().forEach(failure -> add("<p>%s</p>", failure.message()));
-        add("</div><table>");
+        add("<ul>");
+        report.gaps().forEach(gap -> add("<li>%s</li>", gap));
+        add("</ul></div><table>");
         report.sections()
                 .forEach((check, section) -> add(
                         "<tr><th><a href='#%1$s'>%2$s</a></th><td class='%3$s'>%3$s</td><td>%4$s</td></tr>",
@@ -46,6 +48,9 @@ final class HtmlPage {
             add(
                     "<div class='failed'><p>%s</p><p>Replay: <code>%s</code></p>",
                     failure.message(), failure.replayCommand());
+            if (!failure.diagram().isEmpty()) {
+                html.append("<figure>").append(failure.diagram()).append("</figure>");
+            }
             if (!failure.details().isEmpty()) {
                 add("<details><summary>Details</summary><pre>%s</pre></details>", failure.details());
             }

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import io.kvorum.benchmarks.check.Check;
+import io.kvorum.benchmarks.check.Configuration;
+import io.kvorum.benchmarks.check.Section;
+import io.kvorum.benchmarks.check.Section.Gap;
 import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.disk.FullDiskCheck;
 import io.kvorum.benchmarks.disk.PowerCutCheck;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         description =
                 "Checks configurations of Kvorum, measures them beside the defaults, and writes report.html and report.json."
-                        + " Exits with 0 if the selected checks pass, 1 if one finds a fault, and 3 if one cannot run.")
+                        + " Exits with 0 if the selected checks pass, 1 if one finds a fault, and 3 if one is incomplete.")
 public final class PluginReport implements Callable<Integer> {
     private static final String BASELINE = "default";
     private static final int EXIT_INCOMPLETE = 3;
@@ -51,8 +54,23 @@ public final class PluginReport implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Of: rules, simulation, power-cuts, slow-disk, full-disk, performance. Default: all that apply.")
+                    "Of: rules, simulation, protocol, power-cuts, slow-disk, full-disk, performance. Default: all that apply.")
     private List<String> names = List.of();
+
+    @Option(
+            names = "--members",
+            description =
+                    "Members of each server. Default: 3 if the settings select a peer transport or a consensus that allows it, otherwise 1.")
+    private @Nullable Integer members;
+
+    @Option(
+            names = "--scenario",
+            paramLabel = "FILE",
+            description = "Sites, latencies and faults for the check protocol. Default: three sites.")
+    private @Nullable Path scenario;
+
+    @Mixin
+    private SimulationCheck.Options simulation = new SimulationCheck.Options();
 
     @Mixin
     private PowerCutCheck powerCuts = new PowerCutCheck();
@@ -75,6 +93,9 @@ public final class PluginReport implements Callable<Integer> {
 
     @Option(names = "--test-reports", hidden = true)
     private @Nullable Path testReports;
+
+    @Option(names = "--classes", hidden = true)
+    private Path classes = Path.of("target", "classes");
 
     @Option(names = "--durable", hidden = true, arity = "1")
     private boolean durable = true;
@@ -107,12 +128,14 @@ public final class PluginReport implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<Check> applicable = applicableChecks();
+        Project project = testReports == null ? null : Project.read(testReports, classes);
+        List<Check> applicable = applicableChecks(project);
         List<Check> selected;
-        Subject subject;
+        Map<String, String> settings;
         try {
             selected = select(applicable);
-            subject = subject();
+            settings = settingsByName();
+            Check.require(members == null || members >= 1 && members <= 9, "--members must be between 1 and 9");
             selected.forEach(Check::configure);
             Check.require(Files.isExecutable(launcher), "the server's launcher " + launcher + " does not exist");
             Files.createDirectories(output);
@@ -126,22 +149,54 @@ public final class PluginReport implements Callable<Integer> {
         // Otherwise a run that is interrupted while it prepares would leave an earlier verdict.
         ReportRun.deleteFiles(output);
         prepareStartupCache();
+        Subject subject = subject(settings);
         Map<String, String> environment = Environment.describe(launcher, output);
         environment.put("configurations", String.join(" ", configurations));
+        subject.candidates().forEach(server -> environment.put("members of " + server.name(), "" + server.members()));
         environment.putAll(Environment.checksums(plugins));
-        return switch (new ReportRun(subject, environment, output, console).run(applicable, selected)) {
-            case PASSED -> CommandLine.ExitCode.OK;
-            case FAILED -> CommandLine.ExitCode.SOFTWARE;
-            case INCOMPLETE -> EXIT_INCOMPLETE;
-        };
+        List<Section> results = new ReportRun(subject, environment, output, console)
+                .run(applicable, selected, commonGaps(subject, project));
+        if (results.stream().anyMatch(section -> section.outcome() == Section.Outcome.FAILED)) {
+            return CommandLine.ExitCode.SOFTWARE;
+        }
+        // With --checks, the status tells whether the requested work was done. Without it, 0 means PASSED.
+        boolean done = results.stream()
+                .flatMap(section -> section.gaps().stream())
+                .allMatch(gap -> gap.requested() && !names.isEmpty());
+        return done ? CommandLine.ExitCode.OK : EXIT_INCOMPLETE;
     }
 
-    private List<Check> applicableChecks() {
+    private static List<Gap> commonGaps(Subject subject, @Nullable Project project) {
+        List<Gap> gaps = new ArrayList<>();
+        for (ServerCommand candidate : subject.candidates()) {
+            Configuration configuration = subject.configuration(candidate);
+            configuration
+                    .error()
+                    .ifPresent(error ->
+                            gaps.add(new Gap("The server rejects the settings of " + candidate.name() + ": " + error)));
+            if (candidate.members() < configuration.requiredMembers()) {
+                gaps.add(new Gap(
+                        "Too few members: a verdict on " + candidate.name() + " needs --members="
+                                + configuration.requiredMembers() + ".",
+                        true));
+            }
+        }
+        if (project != null && project.selected(subject).findAny().isEmpty()) {
+            gaps.add(new Gap("No plug-in of this project is selected; check compare.settings and META-INF/services."));
+        }
+        return gaps;
+    }
+
+    private List<Check> applicableChecks(@Nullable Project project) {
         List<Check> checks = new ArrayList<>();
-        if (testReports != null) {
-            checks.add(new RulesCheck(testReports));
+        if (project != null) {
+            durable |= project.components().stream().anyMatch(Project.Component::isDurable);
+            checks.add(new RulesCheck(project));
             if (durable) {
-                checks.add(new SimulationCheck(testReports));
+                checks.add(new SimulationCheck(project, simulation));
+            }
+            if (project.components().stream().anyMatch(SimulatedConsensus::appliesTo)) {
+                checks.add(new ProtocolCheck(project, scenario));
             }
         }
         if (durable) {
@@ -163,25 +218,35 @@ public final class PluginReport implements Callable<Integer> {
                 .toList();
     }
 
-    /** A configuration without settings serves as the baseline, so that the defaults are not measured twice. */
-    private Subject subject() {
-        Map<String, ServerCommand> candidates = new LinkedHashMap<>();
-        ServerCommand baseline = command(BASELINE, "");
+    private Map<String, String> settingsByName() {
+        Map<String, String> settings = new LinkedHashMap<>();
         for (String configuration : configurations) {
             String[] parts = configuration.split("=", 2);
             Check.require(
                     parts.length == 2 && ServerCommand.isValidName(parts[0]),
                     "'" + configuration + "' is not NAME=SETTINGS with a name of letters, digits and _.-");
-            ServerCommand candidate = command(parts[0], parts[1]);
-            Check.require(candidates.put(parts[0], candidate) == null, "two configurations are named " + parts[0]);
-            if (parts[1].isBlank()) {
-                baseline = candidate;
-            } else {
-                Check.require(
-                        !parts[0].equals(BASELINE), "the name " + BASELINE + " is reserved for the default settings");
-            }
+            Check.require(settings.put(parts[0], parts[1]) == null, "two configurations are named " + parts[0]);
+            Check.require(
+                    parts[1].isBlank() || !parts[0].equals(BASELINE),
+                    "the name " + BASELINE + " is reserved for the default settings");
         }
-        return new Subject(baseline, List.copyOf(candidates.values()), this::commandLine);
+        return settings;
+    }
+
+    /** A configuration without settings serves as the baseline. */
+    private Subject subject(Map<String, String> settings) throws InterruptedException {
+        List<ServerCommand> candidates = new ArrayList<>();
+        Map<String, Configuration> resolved = new LinkedHashMap<>();
+        ServerCommand baseline = command(BASELINE, "");
+        for (Map.Entry<String, String> named : settings.entrySet()) {
+            ServerCommand single = command(named.getKey(), named.getValue());
+            Configuration configuration = Configuration.of(single);
+            ServerCommand candidate = single.withMembers(members == null ? configuration.requiredMembers() : members);
+            resolved.put(candidate.name(), configuration);
+            candidates.add(candidate);
+            baseline = named.getValue().isBlank() ? candidate : baseline;
+        }
+        return new Subject(baseline, candidates, resolved, this::commandLine);
     }
 
     private ServerCommand command(String name, String settings) {
@@ -190,7 +255,8 @@ public final class PluginReport implements Callable<Integer> {
         return new ServerCommand(name, 1, words, output.toAbsolutePath().resolve("report-servers"));
     }
 
-    private String commandLine(String options) {
+    private String commandLine(String checkOptions) {
+        String options = checkOptions + (members == null ? "" : " --members=" + members);
         if (testReports != null) {
             return "mvn verify -Pcompare -Dcompare.settings="
                     + quote(configurations.get(0).split("=", 2)[1]) + " -Dcompare.options=" + quote(options);

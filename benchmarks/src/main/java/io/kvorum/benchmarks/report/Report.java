@@ -8,9 +8,12 @@ import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
 import io.kvorum.benchmarks.check.Section.Outcome;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -52,6 +55,17 @@ record Report(String subject, Map<Check, Section> sections, Map<String, String> 
                 .toList();
     }
 
+    /** What was not tested, each with the checks that it concerns. */
+    List<String> gaps() {
+        Map<String, Set<String>> checks = new LinkedHashMap<>();
+        sections.forEach((check, section) -> section.gaps()
+                .forEach(gap -> checks.computeIfAbsent(gap.message(), first -> new LinkedHashSet<>())
+                        .add(check.name())));
+        return checks.entrySet().stream()
+                .map(gap -> String.join(", ", gap.getValue()) + ": " + gap.getKey())
+                .toList();
+    }
+
     String json() {
         Gson gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
         JsonArray checks = new JsonArray();
@@ -59,6 +73,7 @@ record Report(String subject, Map<Check, Section> sections, Map<String, String> 
             JsonObject result = new JsonObject();
             result.addProperty("name", check.name());
             result.addProperty("outcome", word(section.outcome()));
+            result.addProperty("complete", section.gaps().isEmpty());
             gson.toJsonTree(section).getAsJsonObject().asMap().forEach(result::add);
             checks.add(result);
         });

@@ -2,7 +2,7 @@ package io.kvorum.benchmarks.report;
 
 import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Section.Outcome;
+import io.kvorum.benchmarks.check.Section.Gap;
 import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
@@ -10,7 +10,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,15 +40,20 @@ final class ReportRun {
         Files.deleteIfExists(output.resolve(JSON));
     }
 
-    /** Returns the worst outcome of the selected checks. The others appear in the report as not run. */
-    Outcome run(List<Check> applicable, List<Check> selected) throws IOException, InterruptedException {
+    /**
+     * Returns the results of the selected checks. The others appear in the report as not run.
+     *
+     * @param gaps concern every check
+     */
+    List<Section> run(List<Check> applicable, List<Check> selected, List<Gap> gaps)
+            throws IOException, InterruptedException {
         applicable.forEach(check -> sections.put(check, Section.notRun("--checks does not select it.")));
         selected.forEach(
                 check -> sections.put(check, Section.notRun("the report was interrupted, or is still running.")));
         for (Check check : selected) {
             write();
             progress(check, "check " + (selected.indexOf(check) + 1) + " of " + selected.size());
-            Section section = attempt(check);
+            Section section = attempt(check).withGaps(gaps);
             sections.put(check, section);
             progress(check, Report.word(section.outcome()) + ". " + section.summary());
         }
@@ -58,18 +62,19 @@ final class ReportRun {
         report.firstFailures()
                 .forEach(failure ->
                         console.println("  " + failure.message() + "\n  Replay: " + failure.replayCommand()));
+        report.gaps().forEach(gap -> console.println("  " + gap));
         console.println("Report: " + output.resolve(PAGE).toAbsolutePath());
-        return Collections.max(
-                selected.stream().map(sections::get).map(Section::outcome).toList());
+        return selected.stream().map(sections::get).toList();
     }
 
     private Section attempt(Check check) throws InterruptedException {
         try {
             return check.run(subject, line -> progress(check, line));
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | LinkageError | AssertionError failure) {
             failure.printStackTrace(console);
-            return new Section(
-                    "Not completed: " + failure.toString().lines().findFirst().orElse(""), false, List.of(), List.of());
+            String reason =
+                    "Not completed: " + failure.toString().lines().findFirst().orElse("");
+            return new Section(reason, List.of(new Gap(reason)), List.of(), List.of());
         }
     }
 

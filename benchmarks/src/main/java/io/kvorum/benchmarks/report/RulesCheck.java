@@ -1,21 +1,22 @@
 package io.kvorum.benchmarks.report;
 
 import io.kvorum.benchmarks.check.Check;
+import io.kvorum.benchmarks.check.Configuration;
 import io.kvorum.benchmarks.check.Section;
 import io.kvorum.benchmarks.check.Section.Failure;
+import io.kvorum.benchmarks.check.Section.Gap;
 import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.report.TestResult.Status;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Reports each rule of the extension point with the results of its contract tests, which Maven has just run. */
-record RulesCheck(Path testReports) implements Check {
+/** Reports each rule of the extension point with the results of its contract tests: those that Maven has just run, and the {@link ClusterContract}. */
+record RulesCheck(Project project) implements Check {
     @Override
     public String name() {
         return "rules";
@@ -28,9 +29,23 @@ record RulesCheck(Path testReports) implements Check {
 
     @Override
     public Section run(Subject subject, Consumer<String> progress) throws IOException {
-        List<TestResult> tests = TestResult.readAll(testReports).stream()
-                .filter(test -> !test.isSimulation())
-                .toList();
+        List<TestResult> tests = new ArrayList<>(project.tests());
+        tests.removeIf(TestResult::isSimulation);
+        List<Gap> gaps = project.contractGaps(subject);
+        List<Failure> failures = new ArrayList<>();
+        with(Status.FAILED, tests).forEach(test -> failures.add(test.failure(describe(test), "")));
+        String settings = " The project's own tests use the settings in their code.";
+        for (SimulatedConsensus consensus : SimulatedConsensus.of(project, subject, gaps)) {
+            progress.accept(consensus.candidate().name() + ": cluster contract");
+            List<TestResult> results = ClusterContract.run(consensus);
+            with(Status.FAILED, results)
+                    .forEach(test ->
+                            failures.add(new Failure(describe(test), test.trace(), subject.replayCommand(this, ""))));
+            tests.addAll(results);
+            settings += " The cluster contract ran on three members, with the "
+                    + (consensus.members() == Configuration.CLUSTER_MEMBERS ? "given" : "default") + " settings.";
+        }
+        tests.stream().filter(TestResult::isUntested).forEach(test -> gaps.add(test.gap()));
         Set<String> extensionPoints = tests.stream()
                 .flatMap(test -> test.rules().stream())
                 .map(RulesCheck::prefix)
@@ -53,24 +68,22 @@ record RulesCheck(Path testReports) implements Check {
                 }
             }
         }
-        List<Failure> failures = with(Status.FAILED, tests).stream()
-                .map(test -> test.failure(test.firstLine() + " (" + test.selector() + ")", ""))
-                .toList();
-        if (untested.size() == rows.size()) {
-            return new Section(
-                    "Not run: " + testReports + " has no results of contract tests.", false, failures, List.of());
-        }
+
         List<List<Table.Cell>> skipped = with(Status.SKIPPED, tests).stream()
-                .map(test -> Table.row(test.method(), test.firstLine().replaceFirst(".*Assumption failed: ", "")))
+                .map(test -> Table.row(test.method(), test.skipReason()))
                 .toList();
         return new Section(
                 "Tests: " + results(tests) + "." + listed("Rules that were not tested", untested)
-                        + listed("Rules with skipped tests", partlyTested),
-                true,
+                        + listed("Rules with skipped tests", partlyTested) + settings,
+                gaps,
                 failures,
                 List.of(
                         new Table("Rules", List.of("rule", "requirement", "tests"), rows),
                         new Table("Skipped tests", List.of("test", "reason"), skipped)));
+    }
+
+    private static String describe(TestResult test) {
+        return test.firstLine() + " (" + test.selector() + ")";
     }
 
     private static String listed(String heading, List<String> rules) {

@@ -3,17 +3,33 @@ package io.kvorum.benchmarks.report;
 import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
 import io.kvorum.benchmarks.check.Section.Failure;
+import io.kvorum.benchmarks.check.Section.Gap;
 import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.report.TestResult.Status;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.kvorum.simulation.ClusterRun;
+import io.kvorum.simulation.SimulationSettings;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
 
-/** Reports the seeds of the project's {@code *SimulationTest} classes, which Maven has just run. */
-record SimulationCheck(Path testReports) implements Check {
+/** Reports the seeds of the project's {@code *SimulationTest} classes, which Maven has just run, and simulates a cluster of its consensus. */
+record SimulationCheck(Project project, Options options) implements Check {
+    private static final int CONCLUSIVE_SEEDS = 20;
+
+    static final class Options {
+        /** The Maven property of this name, which also applies to the project's tests. */
+        @Option(names = "--seeds", hidden = true)
+        int seeds = CONCLUSIVE_SEEDS;
+
+        @Option(
+                names = "--first-seed",
+                description = "The first seed of the simulated cluster. Default: ${DEFAULT-VALUE}.")
+        long firstSeed = 1;
+    }
+
     @Override
     public String name() {
         return "simulation";
@@ -25,27 +41,71 @@ record SimulationCheck(Path testReports) implements Check {
     }
 
     @Override
-    public Section run(Subject subject, Consumer<String> progress) throws IOException {
-        List<TestResult> runs = TestResult.readAll(testReports).stream()
-                .filter(test -> test.isSimulation() && test.status() != Status.SKIPPED)
-                .toList();
-        if (runs.isEmpty()) {
-            return Section.notRun(testReports + " has no results of a class named *SimulationTest.");
+    public void configure() {
+        Check.require(options.seeds >= 1, "-Dseeds must be at least 1");
+    }
+
+    @Override
+    public Section run(Subject subject, Consumer<String> progress) {
+        List<Gap> gaps = new ArrayList<>();
+        List<Failure> failures = new ArrayList<>();
+        List<TestResult> runs = new ArrayList<>();
+        for (SimulatedConsensus consensus : SimulatedConsensus.of(project, subject, gaps)) {
+            simulate(consensus, subject, runs, progress).ifPresent(failures::add);
         }
-        List<Failure> failures = runs.stream()
-                .filter(run -> run.status() == Status.FAILED)
-                .map(SimulationCheck::failure)
-                .toList();
-        List<List<Table.Cell>> rows = runs.stream()
-                .map(TestResult::selector)
-                .distinct()
-                .map(test -> Table.row(test, seeds(runs, test, Status.PASSED), seeds(runs, test, Status.FAILED)))
-                .toList();
+        for (TestResult test :
+                project.tests().stream().filter(TestResult::isSimulation).toList()) {
+            if (test.status() == Status.SKIPPED) {
+                gaps.add(test.gap());
+            } else {
+                runs.add(test);
+            }
+            if (test.status() == Status.FAILED) {
+                failures.add(failure(test));
+            }
+        }
+        if (runs.stream().allMatch(run -> run.seed().isEmpty())) {
+            gaps.add(new Gap("No class named *SimulationTest ran a seed through Seeds.tests."));
+        }
+        List<List<Table.Cell>> rows = new ArrayList<>();
+        for (String test : runs.stream().map(TestResult::selector).distinct().toList()) {
+            List<String> passed = seeds(runs, test, Status.PASSED);
+            rows.add(Table.row(test, String.join(" ", passed), String.join(" ", seeds(runs, test, Status.FAILED))));
+            if (failures.isEmpty() && !passed.isEmpty() && passed.size() < CONCLUSIVE_SEEDS) {
+                gaps.add(new Gap(
+                        "Too few seeds: " + test + " ran " + passed.size() + ", and a verdict needs " + CONCLUSIVE_SEEDS
+                                + ".",
+                        true));
+            }
+        }
         return new Section(
                 (runs.size() - failures.size()) + " of " + runs.size() + " simulated runs passed.",
-                true,
+                gaps,
                 failures,
                 List.of(new Table("Seeds", List.of("test", "passed", "failed"), rows)));
+    }
+
+    /** Adds a run for each seed, up to the first one that fails. */
+    private Optional<Failure> simulate(
+            SimulatedConsensus consensus, Subject subject, List<TestResult> runs, Consumer<String> progress) {
+        SimulationSettings settings =
+                SimulationSettings.of(consensus.members(), consensus.parts(SimulatedConsensus.SHORT_LOG));
+
+        String name = consensus.candidate().name() + " on " + consensus.members() + " members";
+        for (long seed = options.firstSeed; seed < options.firstSeed + options.seeds; seed++) {
+            progress.accept(name + ", seed " + seed);
+            ClusterRun.Result result = new ClusterRun(seed, settings).run();
+            List<String> violations = result.violations();
+            runs.add(new TestResult(name, "", "" + seed, violations.isEmpty() ? Status.PASSED : Status.FAILED, "", ""));
+            if (!violations.isEmpty()) {
+                return Optional.of(new Failure(
+                        name + " fails with seed " + seed + ": " + violations.get(0),
+                        String.join("\n", violations) + "\n\n" + result.trace(),
+                        subject.replayCommand(this, "--first-seed=" + seed),
+                        result.diagram().orElse("")));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Failure failure(TestResult run) {
@@ -54,10 +114,12 @@ record SimulationCheck(Path testReports) implements Check {
                 : run.failure(run.selector() + " fails with seed " + run.seed() + ".", "-Dseed=" + run.seed());
     }
 
-    private static String seeds(List<TestResult> runs, String test, Status status) {
+    private static List<String> seeds(List<TestResult> runs, String test, Status status) {
         return runs.stream()
                 .filter(run -> run.selector().equals(test) && run.status() == status)
                 .map(TestResult::seed)
-                .collect(Collectors.joining(" "));
+                .filter(seed -> !seed.isEmpty())
+                .distinct()
+                .toList();
     }
 }

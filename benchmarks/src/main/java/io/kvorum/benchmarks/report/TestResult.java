@@ -1,6 +1,8 @@
 package io.kvorum.benchmarks.report;
 
 import io.kvorum.benchmarks.check.Section.Failure;
+import io.kvorum.benchmarks.check.Section.Gap;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,8 @@ import org.xml.sax.SAXException;
  * @param trace the stack trace of a failure
  */
 record TestResult(String className, String method, String seed, Status status, String message, String trace) {
+    static final String REQUIRED = "required_";
+
     private static final Pattern RULE = Pattern.compile("_([a-z]+)(\\d+)(?=_)");
 
     /** The contract kit's {@code Seeds} prints this line. */
@@ -36,13 +40,26 @@ record TestResult(String className, String method, String seed, Status status, S
 
     /** Reads all reports in a directory, which need not exist. */
     static List<TestResult> readAll(Path directory) throws IOException {
-        List<TestResult> results = new ArrayList<>();
+        return elements(directory, "testcase").stream().map(TestResult::of).toList();
+    }
+
+    /** The class path on which the tests ran. */
+    static List<String> classPath(Path directory) throws IOException {
+        return elements(directory, "property").stream()
+                .filter(property -> property.getAttribute("name").equals("surefire.test.class.path"))
+                .flatMap(property -> Stream.of(property.getAttribute("value").split(File.pathSeparator)))
+                .distinct()
+                .toList();
+    }
+
+    private static List<Element> elements(Path directory, String tag) throws IOException {
+        List<Element> results = new ArrayList<>();
         try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
             for (Path file : files.sorted().toList()) {
                 if (file.getFileName().toString().matches("TEST-.*\\.xml")) {
-                    NodeList tests = testCases(file);
-                    for (int i = 0; i < tests.getLength(); i++) {
-                        results.add(of((Element) tests.item(i)));
+                    NodeList found = parse(file, tag);
+                    for (int i = 0; i < found.getLength(); i++) {
+                        results.add((Element) found.item(i));
                     }
                 }
             }
@@ -50,18 +67,18 @@ record TestResult(String className, String method, String seed, Status status, S
         return results;
     }
 
-    private static NodeList testCases(Path file) throws IOException {
+    private static NodeList parse(Path file, String tag) throws IOException {
         try {
             DocumentBuilderFactory parsers = DocumentBuilderFactory.newDefaultInstance();
             parsers.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            return parsers.newDocumentBuilder().parse(file.toFile()).getElementsByTagName("testcase");
+            return parsers.newDocumentBuilder().parse(file.toFile()).getElementsByTagName(tag);
         } catch (ParserConfigurationException | SAXException malformed) {
             throw new IOException("cannot read the test report " + file + ": " + malformed.getMessage(), malformed);
         }
     }
 
     private static TestResult of(Element test) {
-        String className = test.getAttribute("classname").replaceFirst(".*\\.", "");
+        String className = test.getAttribute("classname");
         // jqwik shows underscores as spaces, and JUnit appends the parameters.
         String method = test.getAttribute("name").replaceFirst("[(\\[].*", "").replace(' ', '_');
         String seed = SEED.matcher(test.getTextContent())
@@ -100,7 +117,22 @@ record TestResult(String className, String method, String seed, Status status, S
 
     /** The test as {@code -Dtest} selects it. A failure of a whole class has no method. */
     String selector() {
-        return method.isEmpty() ? className : className + "#" + method;
+        return className.replaceFirst(".*\\.", "") + (method.isEmpty() ? "" : "#" + method);
+    }
+
+    String skipReason() {
+        return firstLine().replaceFirst(".*Assumption failed: ", "");
+    }
+
+    /** Only the contract kit can excuse a required test, with an assumption. */
+    boolean isUntested() {
+        return status == Status.SKIPPED
+                && method.startsWith(REQUIRED)
+                && !firstLine().contains("Assumption failed: not applicable: ");
+    }
+
+    Gap gap() {
+        return new Gap(selector() + " was skipped: " + skipReason() + ".");
     }
 
     String firstLine() {

@@ -3,14 +3,18 @@ package io.kvorum.benchmarks.server;
 import io.kvorum.benchmarks.load.ClientAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** One process of a measured server: a member of a cluster, or the only one. It may be killed and started again. */
 public final class MeasuredMember {
+    private static final int LOG_END_CHARACTERS = 10_000;
+
     private final String name;
     private final List<String> command;
     private final Map<String, String> environment;
@@ -60,6 +64,10 @@ public final class MeasuredMember {
         }
     }
 
+    CompletableFuture<Process> onExit() {
+        return process.onExit();
+    }
+
     public void awaitEnd() throws InterruptedException {
         process.waitFor();
     }
@@ -85,10 +93,26 @@ public final class MeasuredMember {
         }
     }
 
+    /** The exit status of the process, and its last error message or the frame in which its JVM crashed. */
+    public String exitReason() {
+        List<String> lines = log().lines().toList();
+        String message = lines.stream()
+                .filter(line -> line.matches("kvorum: .*|.*ERROR.*|# [CVvJj] .*"))
+                .reduce((earlier, later) -> later)
+                .orElse(lines.isEmpty() ? "it printed nothing" : lines.get(lines.size() - 1));
+        return name + " exited with status " + process.exitValue() + ": " + message;
+    }
+
+    String logEnd() {
+        String text = log();
+        return "End of the log of " + name + ":\n" + text.substring(Math.max(0, text.length() - LOG_END_CHARACTERS));
+    }
+
     /** What the process has written. */
     public String log() {
         try {
-            return Files.readString(log);
+            // Native code may print bytes that are not UTF-8.
+            return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             return "(unreadable: " + unreadable.getMessage() + ")";
         }

@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.server;
 
+import com.google.common.base.Preconditions;
 import io.grpc.ClientInterceptor;
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.Driver;
@@ -13,9 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A server of this comparison, of one or more members, on loopback ports and directories of its own. */
@@ -178,9 +183,40 @@ public final class MeasuredServer implements AutoCloseable {
     private void awaitAnswer(MeasuredMember member, Workload probe) {
         FirstAnswer answer = new FirstAnswer(member.address(), probe);
         if (!answer.await(member::isAlive, ANSWER_SECONDS_MAX)) {
+            IllegalStateException failure = failure(name + " does not answer", null);
             members.forEach(MeasuredMember::kill);
-            throw new IllegalStateException(name + " does not answer; its log:\n" + member.log());
+            throw failure;
         }
+    }
+
+    /** Runs a workload, which all members must survive. The message of a failure has one line, followed by {@link #logEnds}. */
+    public <T> T supervise(Callable<T> workload) throws InterruptedException {
+        try {
+            T result = workload.call();
+            Preconditions.checkState(pids().size() == members.size(), "not all members survived the workload");
+            return result;
+        } catch (InterruptedException interrupted) {
+            throw interrupted;
+        } catch (Exception failure) {
+            throw failure(Objects.requireNonNullElse(failure.getMessage(), failure.toString()), failure);
+        }
+    }
+
+    private IllegalStateException failure(String symptom, Exception cause) {
+        // A dying process closes its connections before its exit is reported.
+        CompletableFuture.anyOf(members.stream().map(MeasuredMember::onExit).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, 2, TimeUnit.SECONDS)
+                .join();
+        String exits = members.stream()
+                .filter(member -> !member.isAlive())
+                .map(member -> member.exitReason() + "; ")
+                .findFirst()
+                .orElse("");
+        return new IllegalStateException(exits + symptom + "\n" + logEnds(), cause);
+    }
+
+    public String logEnds() {
+        return members.stream().map(MeasuredMember::logEnd).collect(Collectors.joining("\n"));
     }
 
     @Override

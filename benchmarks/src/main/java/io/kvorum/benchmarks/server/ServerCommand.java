@@ -34,8 +34,10 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
             + " --quota-backend-bytes=107374182400";
 
     private static final String JAVA_OPTIONS = "KVORUM_JAVA_OPTS";
-    private static final int PORTS_BEGIN = 11_000;
-    private static final int PORTS_END = 31_000;
+    private static final String[] PORTS =
+            System.getProperty("kvorum.testing.ports", "11000-30999").split("-");
+    private static final int PORTS_BEGIN = Integer.parseInt(PORTS[0]);
+    private static final int PORTS_END = Integer.parseInt(PORTS[1]) + 1;
 
     public ServerCommand {
         words = List.copyOf(words);

@@ -32,6 +32,11 @@ public final class BenchmarkTool {
      * @param mainClass relative to {@code io.kvorum.benchmarks}
      */
     static String run(Path directory, String mainClass, String... arguments) throws IOException, InterruptedException {
+        return run(0, directory, mainClass, arguments);
+    }
+
+    static String run(int expectedStatus, Path directory, String mainClass, String... arguments)
+            throws IOException, InterruptedException {
         PackagedServer.require();
         Path log = directory.resolve("benchmark.log");
         List<String> command = new ArrayList<>(List.of(
@@ -45,6 +50,12 @@ public final class BenchmarkTool {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().putAll(PackagedServer.variables());
+        // A test may crash a server's JVM.
+        builder.environment()
+                .merge(
+                        "KVORUM_JAVA_OPTS",
+                        " -XX:-CreateCoredumpOnCrash -XX:ErrorFile=target/benchmark-crash.log",
+                        String::concat);
         Process process = builder.start();
         if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -52,7 +63,7 @@ public final class BenchmarkTool {
         }
         int status = process.waitFor();
         String output = Files.readString(log);
-        assertThat(status).as(output).isZero();
+        assertThat(status).as(output).isEqualTo(expectedStatus);
         return output;
     }
 }

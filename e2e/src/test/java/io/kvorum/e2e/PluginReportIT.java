@@ -2,17 +2,21 @@ package io.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.docs.examples.FaultyStoragePlugin;
 import io.kvorum.server.process.PackagedServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Short runs of the plug-in report's disk checks on the shipped plug-ins. {@code benchmarks/report --cuts=…} runs the long form. */
+/** Short runs of the plug-in report's disk checks on the shipped plug-ins and on faulty ones. {@code benchmarks/report --cuts=…} runs the long form. */
 final class PluginReportIT {
     @TempDir
     Path directory;
@@ -38,16 +42,49 @@ final class PluginReportIT {
                         "--cuts=5",
                         "--seed=1",
                         "--file-systems=ext4",
+                        "--members=1",
+                        "--snapshot-cuts=0",
                         "default=",
                         "ratis=--consensus=ratis"))
-                .contains("power-cuts: passed. Power cuts of a single member: 10,");
+                .contains("power-cuts: incomplete. Power cuts: 10,", "Too few cuts", "Too few members");
         assertThat(report(
                         "--checks=power-cuts",
                         "--cuts=5",
                         "--seed=1",
                         "--file-systems=xfs",
+                        "--snapshot-cuts=1",
                         "rocksdb=--storage=rocksdb --wal=file"))
-                .contains("power-cuts: passed. Power cuts of a single member: 5,");
+                .contains("power-cuts: incomplete. Power cuts: 6,", "catch-up from a snapshot");
+    }
+
+    @Test
+    void aStorageThatDoesNotSyncAnInstalledSnapshotFails() throws Exception {
+        BenchmarkTool.assumePowerCuts();
+        assertThat(reportFaulty("unsynced-install", "--checks=power-cuts", "--cuts=1", "--seed=1"))
+                .contains("mine, power cut 2 on ext4 during catch-up from a snapshot: ");
+        assertThat(directory.resolve("report.html"))
+                .content(StandardCharsets.UTF_8)
+                .contains("partial write-back");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aNativeCrashIsShownWithTheServersLog() throws Exception {
+        assertThat(reportFaulty(
+                        "native-crash", "--checks=performance", "--rounds=1", "--seconds=0.1", "--store-keys=300"))
+                .contains("mine m0 exited with status");
+        assertThat(directory.resolve("report.html"))
+                .content(StandardCharsets.UTF_8)
+                .contains("SIGSEGV", "Problematic frame", "-XX:-CreateCoredumpOnCrash", "Kvorum commit")
+                .doesNotContain("at io.kvorum.benchmarks");
+    }
+
+    private String reportFaulty(String storage, String... options) throws IOException, InterruptedException {
+        PluginJar.write(plugins.resolve("faulty.jar"), FaultyStoragePlugin.class, "(FaultyStorage|WholeFile|Row).*");
+        return report(
+                1,
+                Stream.concat(Stream.of("mine=--storage=" + storage), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     @Test
@@ -80,11 +117,16 @@ final class PluginReportIT {
     }
 
     private String report(String... arguments) throws IOException, InterruptedException {
+        return report(0, arguments);
+    }
+
+    private String report(int status, String... arguments) throws IOException, InterruptedException {
         Stream<String> fixed = Stream.of(
                 "--launcher=" + PackagedServer.HOME.resolve("bin/kvorum"),
                 "--plugins=" + plugins,
                 "--output=" + directory);
         return BenchmarkTool.run(
+                status,
                 directory,
                 "report.PluginReport",
                 Stream.concat(fixed, Stream.of(arguments)).toArray(String[]::new));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 final class BaselineReportTest {
@@ -26,6 +28,42 @@ final class BaselineReportTest {
             | put | resident MiB | 100 | 101 | same |
             | put | on disk MiB | 0 | 5 |  |
             """);
+    }
+
+    @Test
+    void theReportLabelsOnlyWhatExceedsTheNoiseOfTheBaseline() {
+        assertThat(label(160, 170, 600)).isEqualTo("within the noise");
+        assertThat(label(230, 250, 260)).isEqualTo("2.0 × better");
+        assertThat(label(40, 50, 60)).isEqualTo("2.5 × worse");
+        assertThat(label(900, 900)).isEqualTo("too few rounds");
+    }
+
+    private static String label(double... rates) {
+        Comparison comparison = new Comparison(List.of("default", "mine"));
+        DoubleStream.of(100, 110, 120, 130, 140, 150)
+                .forEach(rate -> comparison.add("put", "default", Map.of(Figure.RATE, rate)));
+        DoubleStream.of(rates).forEach(rate -> comparison.add("put", "mine", Map.of(Figure.RATE, rate)));
+        return new BaselineReport(comparison)
+                .measurements()
+                .rows()
+                .get(0)
+                .get(4)
+                .text();
+    }
+
+    @Test
+    void aNoisyServerIsRarelyLabelledAgainstItself() {
+        Random random = new Random(1);
+        Comparison comparison = new Comparison(List.of("default", "mine"));
+        for (int run = 0; run < 9_000; run++) {
+            comparison.add(
+                    "row " + run / 9,
+                    run % 3 == 0 ? "mine" : "default",
+                    Map.of(Figure.RATE, Math.exp(random.nextGaussian())));
+        }
+        assertThat(new BaselineReport(comparison).measurements().rows())
+                .filteredOn(row -> row.get(4).text().contains("×"))
+                .hasSizeLessThan(4);
     }
 
     @Test

@@ -23,7 +23,6 @@ final class MemberState extends Replica {
     private static final int HELD_TIMEOUTS = 10;
 
     private final CoreSettings settings;
-    private final RandomGenerator random;
     private long heldIndex = Long.MAX_VALUE;
     private int heldTicks;
     private Majority majority;
@@ -42,7 +41,6 @@ final class MemberState extends Replica {
             CoreSettings settings, MemberId self, long incarnation, RandomGenerator random, RecoveredState recovered) {
         super(new Startup(settings.limits(), self, incarnation, random, recovered));
         this.settings = settings;
-        this.random = random;
         this.rollbackDetector = new RollbackDetector(this, term());
         setMembership(recovered.membership(), recovered.appliedIndex());
     }
@@ -166,7 +164,7 @@ final class MemberState extends Replica {
             // The followers lose their leader at the same time, and PreCandidate decides which of them runs.
             return settings.electionTicks() + 1;
         }
-        return settings.electionTicks() + random.nextInt(settings.electionTicks());
+        return randomElectionTicks();
     }
 
     /**

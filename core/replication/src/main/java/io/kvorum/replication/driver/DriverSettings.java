@@ -16,10 +16,10 @@ public record DriverSettings(
         long catchUpBytes,
 
         long pendingBytesMax) {
-    private static final ConfigKey<Long> HEARTBEAT = ConfigKey.number(
+    public static final ConfigKey<Long> HEARTBEAT = ConfigKey.number(
                     "heartbeat-interval", 100, 1, 50_000, "Interval between the leader's heartbeats, in milliseconds.")
             .withPlainName();
-    private static final ConfigKey<Long> ELECTION = ConfigKey.number(
+    public static final ConfigKey<Long> ELECTION = ConfigKey.number(
                     "election-timeout",
                     1000,
                     1,
@@ -27,11 +27,11 @@ public record DriverSettings(
                     "Minimum time without a heartbeat after which a follower starts an election, in milliseconds; at least"
                             + " 5 heartbeat intervals.")
             .withPlainName();
-    private static final ConfigKey<Long> SNAPSHOT_COUNT = entries(
+    public static final ConfigKey<Long> SNAPSHOT_COUNT = entries(
             "snapshot-count",
             10_000,
             "Number of applied entries after which the storage is flushed and the log can be truncated");
-    private static final ConfigKey<Long> CATCH_UP = entries(
+    public static final ConfigKey<Long> CATCH_UP = entries(
             "snapshot-catchup-entries",
             5_000,
             "Number of older entries kept in the log so that slow followers can catch up");

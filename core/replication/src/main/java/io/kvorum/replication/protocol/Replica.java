@@ -16,6 +16,7 @@ import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /**
  * The state of one member in any protocol. The driver persists the term, the vote and the log as they change, and sends the outbox's
@@ -24,6 +25,7 @@ import java.util.Optional;
 @Experimental
 public class Replica {
     private final Limits limits;
+    private final RandomGenerator random;
     private final MemberId self;
     private final long incarnation;
     private final ReplicaLog log;
@@ -41,6 +43,7 @@ public class Replica {
     public Replica(Startup startup) {
         RecoveredState recovered = startup.recovered();
         this.limits = startup.limits();
+        this.random = startup.random();
         this.self = startup.self();
         this.incarnation = startup.incarnation();
         this.log = new ReplicaLog(recovered);
@@ -171,6 +174,11 @@ public class Replica {
 
     void setLogLacksSpace(boolean lacks) {
         logLacksSpace = lacks;
+    }
+
+    /** A random number of ticks from one election timeout up to, but excluding, two. */
+    public int randomElectionTicks() {
+        return limits.electionTicks() + random.nextInt(limits.electionTicks());
     }
 
     /** Whether a crash can no longer take the current term back. */

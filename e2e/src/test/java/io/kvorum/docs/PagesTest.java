@@ -17,6 +17,7 @@ final class PagesTest {
     private static final Path EXAMPLES = Path.of("src/test/java/io/kvorum/docs/examples");
     private static final Pattern EXAMPLE =
             Pattern.compile("<!-- example: (\\w+) -->\n```java\n(.*?)```\n", Pattern.DOTALL);
+    private static final Pattern LINK = Pattern.compile("/docs/examples/(\\w+)\\.java\\)");
     private static final Pattern REGION = Pattern.compile("// region page\n(.*)// endregion\n", Pattern.DOTALL);
 
     /** With {@code -Dkvorum.golden.rewrite=true} the pages are made to show what is compiled. */
@@ -24,6 +25,7 @@ final class PagesTest {
     void everyExampleShowsTheFileThatIsCompiled() throws IOException {
         Set<String> shown = new TreeSet<>();
         for (Page page : Page.all()) {
+            LINK.matcher(page.text()).results().forEach(link -> shown.add(link.group(1)));
             String text = EXAMPLE.matcher(page.text()).replaceAll(found -> {
                 shown.add(found.group(1));
                 return Matcher.quoteReplacement(
@@ -35,7 +37,7 @@ final class PagesTest {
                 assertThat(page.text()).as(page.file().toString()).isEqualTo(text);
             }
         }
-        assertThat(shown).as("examples that are on some page").containsExactlyElementsOf(names());
+        assertThat(shown).as("examples that some page shows or links to").containsExactlyElementsOf(names());
     }
 
     private static List<String> names() throws IOException {

@@ -27,6 +27,10 @@
       <artifactId>kvorum-formats</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-replication</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
@@ -119,7 +123,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>kvorum-formats,postgresql</includeArtifactIds>
+              <includeArtifactIds>kvorum-formats,kvorum-replication,postgresql</includeArtifactIds>
               <outputDirectory>${project.build.directory}/plugin</outputDirectory>
             </configuration>
           </execution>

@@ -27,6 +27,10 @@
       <artifactId>kvorum-formats</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-replication</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
     </dependency>
@@ -73,7 +77,7 @@
 
   <build>
     <plugins>
-      <!-- target/plugin is a folder as plugins/ of a server takes it: this jar, kvorum-formats and Ratis -->
+      <!-- target/plugin is a folder as plugins/ of a server takes it: this jar, kvorum-formats, kvorum-replication and Ratis -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

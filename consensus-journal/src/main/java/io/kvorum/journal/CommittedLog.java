@@ -2,6 +2,7 @@ package io.kvorum.journal;
 
 import io.kvorum.journal.store.Batch;
 import io.kvorum.journal.store.Head;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -18,7 +19,7 @@ import java.util.Optional;
 final class CommittedLog {
     private final ConsensusContext context;
     private final Proposals proposals;
-    private final EntryDelivery delivery;
+    private final ApplyQueue delivery;
     private final History history;
     private volatile Membership membership;
     private boolean promised;
@@ -27,11 +28,7 @@ final class CommittedLog {
     private volatile long last;
 
     CommittedLog(
-            ConsensusContext context,
-            Proposals proposals,
-            EntryDelivery delivery,
-            History history,
-            AppliedState applied) {
+            ConsensusContext context, Proposals proposals, ApplyQueue delivery, History history, AppliedState applied) {
         this.context = context;
         this.proposals = proposals;
         this.delivery = delivery;

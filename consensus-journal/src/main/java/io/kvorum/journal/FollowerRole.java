@@ -3,6 +3,7 @@ package io.kvorum.journal;
 import io.kvorum.journal.store.Batch;
 import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.Journal;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.ConsensusContext;
@@ -29,7 +30,7 @@ final class FollowerRole {
     private final Leadership leadership;
     private final LeaderRole leaderRole;
     private final CommittedLog log;
-    private final EntryDelivery delivery;
+    private final ApplyQueue delivery;
     private final SnapshotInstaller snapshots;
     private final PendingReads reads;
     private final Peers peers;
@@ -51,7 +52,7 @@ final class FollowerRole {
             Leadership leadership,
             LeaderRole leaderRole,
             CommittedLog log,
-            EntryDelivery delivery,
+            ApplyQueue delivery,
             SnapshotInstaller snapshots,
             PendingReads reads,
             Peers peers) {

@@ -4,6 +4,7 @@ import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.JournalOpener;
 import io.kvorum.journal.store.JournalUnavailableException;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -49,7 +50,7 @@ final class JournalConsensus implements Consensus {
             JournalLoop loop,
             Leadership leadership,
             CommittedLog log,
-            EntryDelivery delivery,
+            ApplyQueue delivery,
             SnapshotConnection snapshots,
             History history,
             Peers peers) {}
@@ -114,7 +115,7 @@ final class JournalConsensus implements Consensus {
             Incarnation incarnation) {
         Lane lane = runtime.lane("journal", 1024);
         Signal signal = lane.signal(this::work);
-        EntryDelivery delivery = new EntryDelivery(runtime, machine, signal::raise);
+        ApplyQueue delivery = new ApplyQueue(runtime, machine, applied, Long.MAX_VALUE);
         CommittedLog log = new CommittedLog(context, proposals, delivery, history, applied);
         SnapshotConnection connection = new SnapshotConnection(runtime, opener, caller);
         SnapshotWriter writer = new SnapshotWriter(machine, settings, delivery, connection);
@@ -178,7 +179,7 @@ final class JournalConsensus implements Consensus {
                 .gauge("kvorum_journal_proposals_waiting", "Proposals queued on this leader.", proposals::waiting);
         log.updatePeers(known());
         components = Optional.of(new Components(signal, loop, leadership, log, delivery, connection, history, peers));
-        delivery.start(writer::release);
+        delivery.start(signal::raise, durable -> writer.release());
         if (!lane.offer(loop::tick)) {
             throw new IllegalStateException("lane " + lane.name() + " rejected the first task");
         }

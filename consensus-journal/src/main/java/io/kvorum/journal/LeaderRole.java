@@ -1,6 +1,7 @@
 package io.kvorum.journal;
 
 import io.kvorum.journal.store.Head;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.ProposalFailure;
@@ -18,7 +19,7 @@ final class LeaderRole {
     private final long beatNanos;
     private final Leadership leadership;
     private final CommittedLog log;
-    private final EntryDelivery delivery;
+    private final ApplyQueue delivery;
     private final SnapshotWriter snapshots;
     private final Proposals proposals;
     private final PendingReads reads;
@@ -37,7 +38,7 @@ final class LeaderRole {
             JournalSettings settings,
             Leadership leadership,
             CommittedLog log,
-            EntryDelivery delivery,
+            ApplyQueue delivery,
             SnapshotWriter snapshots,
             Proposals proposals,
             PendingReads reads,

@@ -1,6 +1,7 @@
 package io.kvorum.journal;
 
 import io.kvorum.journal.store.Head;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusContext;
 import io.kvorum.spi.consensus.ConsensusStatus.Role;
@@ -15,7 +16,7 @@ final class Leadership {
 
     private final MemberId self;
     private final CommittedLog log;
-    private final EntryDelivery delivery;
+    private final ApplyQueue delivery;
     private final Proposals proposals;
     private final LeadershipTransfer transfer = new LeadershipTransfer();
     private final LeaderProbe probe;
@@ -33,7 +34,7 @@ final class Leadership {
             JournalSettings settings,
             ConsensusContext context,
             CommittedLog log,
-            EntryDelivery delivery,
+            ApplyQueue delivery,
             Proposals proposals) {
         this.self = context.memberId();
         this.log = log;

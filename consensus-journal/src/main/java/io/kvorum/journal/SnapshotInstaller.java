@@ -2,6 +2,7 @@ package io.kvorum.journal;
 
 import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.StoredSnapshot;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
@@ -18,7 +19,7 @@ final class SnapshotInstaller {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstaller.class);
 
     private final ReplicatedStateMachine machine;
-    private final EntryDelivery delivery;
+    private final ApplyQueue delivery;
     private final SnapshotConnection connection;
     private final History history;
     private final Consumer<Membership> onMembership;
@@ -34,7 +35,7 @@ final class SnapshotInstaller {
      */
     SnapshotInstaller(
             ReplicatedStateMachine machine,
-            EntryDelivery delivery,
+            ApplyQueue delivery,
             SnapshotConnection connection,
             History history,
             Consumer<Membership> onMembership,
@@ -122,7 +123,7 @@ final class SnapshotInstaller {
             }
             onMembership.accept(meta.membership());
             Runnable before = () -> history.advance(new Position(meta.index(), meta.term(), token));
-            delivery.install(meta, sink, before, () -> {
+            delivery.install(meta, sink, before).thenRun(() -> {
                 installed.set(Optional.of(meta));
                 connection.end();
                 onEnd.run();

@@ -3,6 +3,7 @@ package io.kvorum.journal;
 import io.kvorum.journal.store.Head;
 import io.kvorum.journal.store.Journal;
 import io.kvorum.journal.store.StoredSnapshot;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.SnapshotMeta;
@@ -19,7 +20,7 @@ final class SnapshotWriter {
 
     private final ReplicatedStateMachine machine;
     private final JournalSettings settings;
-    private final EntryDelivery delivery;
+    private final ApplyQueue delivery;
     private final SnapshotConnection connection;
     private volatile long lastBytes;
     private volatile long storedIndex;
@@ -33,7 +34,7 @@ final class SnapshotWriter {
     SnapshotWriter(
             ReplicatedStateMachine machine,
             JournalSettings settings,
-            EntryDelivery delivery,
+            ApplyQueue delivery,
             SnapshotConnection connection) {
         this.machine = machine;
         this.settings = settings;

@@ -1,6 +1,7 @@
 package io.kvorum.ratis;
 
 import io.kvorum.ratis.RatisNode.StartRole;
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.Bootstrap;
@@ -89,12 +90,8 @@ final class RatisMember {
         this.sync = new DirectorySync(directory, disk, runtime);
         this.peers = context.peers();
         this.maintenance = runtime.lane("ratis-upkeep", 1_024);
-        this.applyQueue = new ApplyQueue(
-                runtime,
-                machine,
-                applied,
-                settings.snapshotCount(),
-                durable -> node.ifPresent(running -> running.release(durable)));
+        this.applyQueue = new ApplyQueue(runtime, machine, applied, settings.snapshotCount());
+        applyQueue.start(() -> {}, durable -> node.ifPresent(running -> running.release(durable)));
         PeerChannel channel = peers.channel(PeerRequests.CHANNEL);
         FollowerProgress followers = new FollowerProgress();
         Duration timeout = settings.election().multipliedBy(2);
@@ -283,7 +280,7 @@ final class RatisMember {
         CompletableFuture<Void> done = new CompletableFuture<>();
         directory.noteSnapshot(head.meta().index(), Optional.of(head.configuration()));
         applyQueue
-                .install(head.meta(), sink)
+                .install(head.meta(), sink, () -> {})
                 .whenComplete((nothing, failure) -> runtime.schedule(maintenance, Duration.ZERO, () -> {
                     if (failure != null) {
                         done.completeExceptionally(failure);

@@ -1,5 +1,6 @@
 package io.kvorum.ratis;
 
+import io.kvorum.replication.driver.DriverSettings;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
@@ -16,48 +17,24 @@ record RatisSettings(Duration heartbeat, Duration election, boolean preVote, lon
     /** Maximum size of an entry. Ratis allocates a log write buffer of this size. */
     static final int ENTRY_BYTES_MAX = 16 << 20;
 
-    private static final long ENTRIES_MAX = 1_000_000_000;
-
-    private static final ConfigKey<Long> HEARTBEAT = ConfigKey.number(
-                    "heartbeat-interval", 100, 1, 50_000, "Time between the leader's heartbeats, in milliseconds.")
-            .withPlainName();
-    private static final ConfigKey<Long> ELECTION = ConfigKey.number(
-                    "election-timeout",
-                    1000,
-                    1,
-                    50_000,
-                    "Milliseconds without a heartbeat before a member starts an election; at least 5 heartbeat intervals.")
-            .withPlainName();
     private static final ConfigKey<Boolean> PRE_VOTE = ConfigKey.bool(
                     "pre-vote",
                     true,
                     "Runs a pre-vote before each election, so that a partitioned member does not disrupt the cluster.")
             .withPlainName();
-    private static final ConfigKey<Long> SNAPSHOT_COUNT = entries(
-            "snapshot-count",
-            10_000,
-            "Number of applied entries after which the storage is flushed and older log entries may be purged");
-    private static final ConfigKey<Long> CATCH_UP = entries(
-            "snapshot-catchup-entries",
-            5_000,
-            "Number of log entries kept after a flush, so that slow followers can catch up without a snapshot");
 
     /** All settings. */
-    static final List<ConfigKey<?>> KEYS = List.of(HEARTBEAT, ELECTION, PRE_VOTE, SNAPSHOT_COUNT, CATCH_UP);
-
-    /** A setting that counts log entries. As in etcd, 0 means the default, and very large values are accepted. */
-    private static ConfigKey<Long> entries(String name, long defaultValue, String doc) {
-        return ConfigKey.number(name, defaultValue, 0, ENTRIES_MAX, doc + "; 0 means the default.")
-                .withReplacement(
-                        value -> value == 0 ? defaultValue : Math.min(value, ENTRIES_MAX),
-                        "0 means the default, and larger values are limited to " + ENTRIES_MAX)
-                .withPlainName();
-    }
+    static final List<ConfigKey<?>> KEYS = List.of(
+            DriverSettings.HEARTBEAT,
+            DriverSettings.ELECTION,
+            PRE_VOTE,
+            DriverSettings.SNAPSHOT_COUNT,
+            DriverSettings.CATCH_UP);
 
     /** Reads the settings; fails if they contradict one another. */
     static RatisSettings of(Config config) {
-        long heartbeat = config.get(HEARTBEAT);
-        long election = config.get(ELECTION);
+        long heartbeat = config.get(DriverSettings.HEARTBEAT);
+        long election = config.get(DriverSettings.ELECTION);
         if (5 * heartbeat > election) {
             throw new ComponentException("--election-timeout[" + election
                     + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");
@@ -66,7 +43,7 @@ record RatisSettings(Duration heartbeat, Duration election, boolean preVote, lon
                 Duration.ofMillis(heartbeat),
                 Duration.ofMillis(election),
                 config.get(PRE_VOTE),
-                config.get(SNAPSHOT_COUNT),
-                config.get(CATCH_UP));
+                config.get(DriverSettings.SNAPSHOT_COUNT),
+                config.get(DriverSettings.CATCH_UP));
     }
 }

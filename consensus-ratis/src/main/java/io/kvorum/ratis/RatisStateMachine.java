@@ -1,5 +1,6 @@
 package io.kvorum.ratis;
 
+import io.kvorum.replication.ApplyQueue;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -178,7 +179,8 @@ final class RatisStateMachine extends BaseStateMachine {
         // A single voter elects itself without a request
         sync.afterTerm(entry.term());
         try {
-            applyQueue.apply(entry, bytes);
+            applyQueue.awaitRoom();
+            applyQueue.apply(List.of(entry), bytes);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the member is stopping");

@@ -2,7 +2,7 @@
  * Consensus by Apache Ratis, with its own log.
  *
  * <p>Ratis elects leaders, stores the log and decides which entries are committed; {@link io.kvorum.ratis.RatisNode} runs it. Committed
- * entries reach the state machine in order through {@link io.kvorum.ratis.ApplyQueue}. Ratis sends its requests over Kvorum's peer
+ * entries reach the state machine in order through {@link io.kvorum.replication.ApplyQueue}. Ratis sends its requests over Kvorum's peer
  * transport ({@link io.kvorum.ratis.PeerRpc}) instead of its own gRPC transport: its RPC interface is small, and this way ports, TLS, the
  * rejection of unknown peers and users' firewall rules stay unchanged.
  *

@@ -1,5 +1,6 @@
-package io.kvorum.ratis;
+package io.kvorum.replication;
 
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -19,9 +20,12 @@ import java.util.function.LongConsumer;
 
 /**
  * Delivers entries, leader changes and snapshots to the state machine, in order and on its lane, and periodically asks it to make its
- * state durable. Ratis' apply thread blocks here while the queue is full.
+ * state durable. It serves algorithms that keep their log themselves. Any thread.
+ *
+ * <p>The caller bounds the queue: a lane checks {@link #hasRoom}, and a thread that may block calls {@link #awaitRoom}.
  */
-final class ApplyQueue {
+@Experimental
+public final class ApplyQueue {
     private static final long WAITING_BYTES_MAX = 32 << 20;
     private static final int BATCH_MAX = 1_000;
     private static final long DURABLE_AFTER_BYTES = 64 << 20;
@@ -29,27 +33,31 @@ final class ApplyQueue {
 
     /** A queued call of the state machine. */
     private sealed interface Step {
-        /** @param bytes approximate size of the entry in memory */
-        record Apply(CommittedEntry entry, long bytes) implements Step {}
+        /** @param bytes approximate size of the entries in memory */
+        record Apply(List<CommittedEntry> entries, long bytes) implements Step {}
 
         record LeaderChanged(Optional<MemberId> leader, long term) implements Step {}
 
         record BecameLeader(long term) implements Step {}
 
-        record Install(SnapshotMeta meta, SnapshotSink sink, CompletableFuture<Void> done) implements Step {}
+        record Install(SnapshotMeta meta, SnapshotSink sink, Runnable before, CompletableFuture<Void> done)
+                implements Step {}
     }
 
     private final NodeRuntime runtime;
     private final ReplicatedStateMachine machine;
     private final long durableAfterEntries;
-    private final LongConsumer onDurable;
     private final Signal signal;
     private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
     // Guarded by this
     private long waitingBytes;
+    private boolean roomWanted;
     private volatile boolean stopped;
     private volatile boolean installing;
     private volatile boolean flushing;
+    private volatile long durable;
+    private volatile Runnable onRoom = () -> {};
+    private volatile LongConsumer onDurable = index -> {};
     // State machine lane only
     private long applied;
     private long bytesSinceFlush;
@@ -58,52 +66,72 @@ final class ApplyQueue {
     /**
      * Creates the queue.
      *
-     * @param onDurable receives the index up to which the state machine is durable
+     * @param durableAfterEntries the number of applied entries that causes a flush
      */
-    ApplyQueue(
-            NodeRuntime runtime,
-            ReplicatedStateMachine machine,
-            AppliedState applied,
-            long durableAfterEntries,
-            LongConsumer onDurable) {
+    public ApplyQueue(
+            NodeRuntime runtime, ReplicatedStateMachine machine, AppliedState applied, long durableAfterEntries) {
         this.runtime = runtime;
         this.machine = machine;
         this.applied = applied.index();
         this.durableAfterEntries = durableAfterEntries;
-        this.onDurable = onDurable;
         this.signal = machine.lane().signal(this::work);
+    }
+
+    /**
+     * Starts the periodic flushes.
+     *
+     * @param onRoom runs when entries were applied after {@link #hasRoom} returned false
+     * @param onDurable receives the index up to which the state machine is durable
+     */
+    public void start(Runnable onRoom, LongConsumer onDurable) {
+        this.onRoom = onRoom;
+        this.onDurable = onDurable;
         runtime.schedule(machine.lane(), DURABLE_INTERVAL, this::flushPeriodically);
     }
 
     /** Stops delivering queued steps, and releases blocked threads. */
-    synchronized void stop() {
+    public synchronized void stop() {
         stopped = true;
         notifyAll();
     }
 
-    /** Queues an entry; blocks while the queue is full. */
-    void apply(CommittedEntry entry, long bytes) throws InterruptedException {
-        synchronized (this) {
-            while (waitingBytes >= WAITING_BYTES_MAX && !stopped) {
-                wait();
-            }
-            waitingBytes += bytes;
-        }
-        add(new Step.Apply(entry, bytes));
+    public synchronized boolean hasRoom() {
+        boolean full = waitingBytes >= WAITING_BYTES_MAX;
+        roomWanted |= full;
+        return !full;
     }
 
-    void leaderChanged(Optional<MemberId> leader, long term) {
+    public synchronized void awaitRoom() throws InterruptedException {
+        while (waitingBytes >= WAITING_BYTES_MAX && !stopped) {
+            wait();
+        }
+    }
+
+    /** Queues consecutive entries, which take about {@code bytes} of memory. */
+    public void apply(List<CommittedEntry> entries, long bytes) {
+        synchronized (this) {
+            waitingBytes += bytes;
+        }
+        add(new Step.Apply(entries, bytes));
+    }
+
+    /** The last entry that the state machine has reported as durable. */
+    public long durable() {
+        return durable;
+    }
+
+    public void leaderChanged(Optional<MemberId> leader, long term) {
         add(new Step.LeaderChanged(leader, term));
     }
 
-    void leading(long term) {
+    public void leading(long term) {
         add(new Step.BecameLeader(term));
     }
 
-    /** Queues the installation of a sealed snapshot, which replaces the state. */
-    CompletableFuture<Void> install(SnapshotMeta meta, SnapshotSink sink) {
+    /** Queues the installation of a sealed snapshot, which replaces the state. {@code before} runs on the lane just before that. */
+    public CompletableFuture<Void> install(SnapshotMeta meta, SnapshotSink sink, Runnable before) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        add(new Step.Install(meta, sink, done));
+        add(new Step.Install(meta, sink, before, done));
         return done;
     }
 
@@ -120,9 +148,11 @@ final class ApplyQueue {
             if (step instanceof Step.Apply apply) {
                 steps.remove();
                 bytes += apply.bytes();
-                // An installed snapshot may already include the entry
-                if (apply.entry().index() > applied + batch.size()) {
-                    batch.add(apply.entry());
+                for (CommittedEntry entry : apply.entries()) {
+                    // An installed snapshot may already include the entry
+                    if (entry.index() > applied + batch.size()) {
+                        batch.add(entry);
+                    }
                 }
             } else if (step == null || !batch.isEmpty()) {
                 break;
@@ -131,28 +161,34 @@ final class ApplyQueue {
                 deliver(step);
             }
         }
-        apply(batch, bytes);
+        applyBatch(batch, bytes);
         if (!steps.isEmpty() && !stopped && !installing) {
             signal.raise();
         }
     }
 
-    private void apply(List<CommittedEntry> batch, long bytes) {
+    private void applyBatch(List<CommittedEntry> batch, long bytes) {
         if (!batch.isEmpty()) {
             machine.apply(batch);
             applied += batch.size();
             entriesSinceFlush += batch.size();
             bytesSinceFlush += bytes;
         }
-        if (bytes > 0) {
-            synchronized (this) {
-                waitingBytes -= bytes;
-                notifyAll();
-            }
+        if (bytes > 0 && free(bytes)) {
+            onRoom.run();
         }
         if (entriesSinceFlush >= durableAfterEntries || bytesSinceFlush >= DURABLE_AFTER_BYTES) {
             makeDurable();
         }
+    }
+
+    /** Returns whether a caller of {@link #hasRoom} is waiting. */
+    private synchronized boolean free(long bytes) {
+        waitingBytes -= bytes;
+        notifyAll();
+        boolean wanted = roomWanted;
+        roomWanted = false;
+        return wanted;
     }
 
     private void deliver(Step step) {
@@ -167,6 +203,7 @@ final class ApplyQueue {
                 return;
             }
             installing = true;
+            install.before().run();
             install.sink().install().whenComplete((nothing, failure) -> installed(install, failure));
         }
     }
@@ -205,6 +242,7 @@ final class ApplyQueue {
             machine.makeDurable().whenComplete((index, failure) -> {
                 flushing = false;
                 if (failure == null) {
+                    durable = index;
                     onDurable.accept(index);
                 }
                 // On failure, the state machine itself stops the node

@@ -59,6 +59,11 @@
     </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-replication</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kvorum</groupId>
       <artifactId>kvorum-wal-chronicle</artifactId>
       <scope>test</scope>
     </dependency>

@@ -3,11 +3,13 @@
   Turns an example of the pages into the templates of an archetype, so that there is one copy of it, which is compiled and tested.
   The POM of each archetype sets:
     example.sources, example.tests   its files
+    example.package                  optional: their package below io.kvorum.docs
     example.prefix                   of its classes; becomes "My"
     example.name                     of its part; becomes the artifact's id
-    gap.code, gap.replacement        a decision that is left to the author, and what stands in its place
+    gap.code, gap.replacement        optional: a decision that is left to the author, and what stands in its place
 -->
-<project default="templates">
+<project default="templates" xmlns:if="ant:if">
+  <property name="example.package" value="examples"/>
   <property name="templates" location="${project.build.outputDirectory}/archetype-resources"/>
 
   <!-- The module's folder is named after the extension point. The flag of one that takes a list is the plural -->
@@ -24,7 +26,7 @@
     <attribute name="folder"/>
     <sequential>
       <copy todir="${templates}/@{folder}" encoding="UTF-8" overwrite="true">
-        <filelist dir="../../../e2e/src/test/java/io/kvorum/docs/examples" files="@{files}"/>
+        <filelist dir="../../../e2e/src/test/java/io/kvorum/docs/${example.package}" files="@{files}"/>
         <filtermapper>
           <replacestring from="${example.prefix}" to="My"/>
         </filtermapper>
@@ -32,7 +34,7 @@
           <linecontainsregexp negate="true">
             <regexp pattern="^// (end)?region"/>
           </linecontainsregexp>
-          <replacestring from="io.kvorum.docs.examples" to="$${package}"/>
+          <replacestring from="io.kvorum.docs.${example.package}" to="$${package}"/>
           <replacestring from=" of the page" to=""/>
           <replaceregex pattern="\b${example.prefix}(?=[A-Z])" replace="My" flags="g"/>
           <replaceregex pattern='(return "|code |wal-|transport-|storage |log |consensus )${example.name}(?=["} -])' replace="\1%NAME%" flags="g"/>
@@ -43,6 +45,8 @@
   </macrodef>
 
   <target name="templates">
+    <!-- An earlier build may have left the files of another example -->
+    <delete dir="${templates}"/>
     <copy todir="${project.build.outputDirectory}" encoding="UTF-8" overwrite="true">
       <fileset dir="../shared"/>
       <filterset>
@@ -57,11 +61,6 @@
     </copy>
     <adopt files="${example.sources}" folder="src/main/java"/>
     <adopt files="${example.tests}" folder="src/test/java"/>
-    <!-- Tests that the example does not pass, so that they exist only as templates -->
-    <copy todir="${templates}/src/test/java" overwrite="true">
-      <fileset dir="." includes="*.java.vm"/>
-      <globmapper from="*.vm" to="*"/>
-    </copy>
-    <replace dir="${templates}/src/main/java" token="${gap.code}" value="${gap.replacement}" encoding="UTF-8" failOnNoReplacements="true"/>
+    <replace if:set="gap.code" dir="${templates}/src/main/java" token="${gap.code}" value="${gap.replacement}" encoding="UTF-8" failOnNoReplacements="true"/>
   </target>
 </project>

@@ -15,11 +15,10 @@
   <description>Makes a project for a consensus algorithm, with its contract tests.</description>
 
   <properties>
-    <example.name>at-once</example.name>
-    <example.prefix>AtOnce</example.prefix>
-    <example.sources>AtOncePlugin.java AtOnceConsensus.java</example.sources>
-    <example.tests>AtOnceContractTest.java</example.tests>
-    <gap.code>completedFuture(committed);</gap.code>
-    <gap.replacement>completedFuture(0L); // TODO CON-5: reads may be stale. Decide which entry a reader must wait for.</gap.replacement>
+    <example.package>paxos</example.package>
+    <example.name>paxos</example.name>
+    <example.prefix>Paxos</example.prefix>
+    <example.sources>PaxosPlugin.java PaxosProtocol.java PaxosMessage.java Phase1.java Phase2.java Quorums.java</example.sources>
+    <example.tests>PaxosContractTest.java PaxosClusterContractTest.java PaxosSimulationTest.java</example.tests>
   </properties>
 </project>

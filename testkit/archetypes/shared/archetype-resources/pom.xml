@@ -33,6 +33,14 @@
       </exclusions>
     </dependency>
 #end
+#if ("@point@" == "consensus")
+    <!-- Experimental, so the plug-in ships its own copy -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-replication</artifactId>
+      <version>${kvorum.version}</version>
+    </dependency>
+#end
     <!-- The contract kit; brings JUnit 5 and AssertJ -->
     <dependency>
       <groupId>io.kvorum</groupId>

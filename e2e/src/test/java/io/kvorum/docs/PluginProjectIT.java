@@ -87,7 +87,6 @@ final class PluginProjectIT {
     @CsvSource({
         "storage, STO-5",
         "wal, WAL-1",
-        "consensus, CON-5",
         "peer-transport, PEER-4",
         "client-transport, CLI-1",
         "interceptor, INT-1",
@@ -104,6 +103,19 @@ final class PluginProjectIT {
         assertThat(tests.find()).as(output).isTrue();
         assertThat(Integer.parseInt(tests.group(1))).isGreaterThan(5);
         assertThat(Integer.parseInt(tests.group(2))).as(output).isBetween(1, 5);
+    }
+
+    @Test
+    void theConsensusProjectPassesTheKitAsGenerated() {
+        assertThat(command("consensus"))
+                .isEqualTo(command("storage").replace("archetype-storage", "archetype-consensus"));
+        assertThat(project("consensus").resolve("README.md"))
+                .content()
+                .contains("--consensus=mine")
+                .doesNotContain("TODO");
+        assertThat(outputs.get(points.indexOf("consensus")))
+                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyContractTest")
+                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyClusterContractTest");
     }
 
     @Test

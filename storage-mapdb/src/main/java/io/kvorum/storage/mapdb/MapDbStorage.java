@@ -119,6 +119,8 @@ final class MapDbStorage implements StorageBackend {
     static MapDbStorage open(Volume files, StorageSettings settings, StorageContext context, boolean isView)
             throws IOException {
         Volumes.createDirectoryDurably(files, context.directory());
+        // A killed process may have switched CURRENT without a sync, and the old store is deleted below.
+        files.syncDirectory(context.directory());
         Generations generations = new Generations(files, context.directory());
         MapDbStorage storage = new MapDbStorage(files, settings, generations, context, isView);
         Path present = generations.current();

@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.config.Config;
@@ -10,8 +11,17 @@ import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.tck.FixedStorageContext;
+import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.SimulatedRuntime;
+import io.kvorum.tck.sim.disk.CrashLoss;
+import io.kvorum.tck.sim.disk.DiskObserver;
+import io.kvorum.tck.sim.disk.DiskStep;
 import io.kvorum.tck.sim.disk.PowerFailures;
+import io.kvorum.tck.sim.disk.SimulatedDisk;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +46,54 @@ final class PowerLossTest {
     void aMissingSyncIsFound(String unsynced) {
         assertThatThrownBy(() -> PowerFailures.check(seed -> new Batches(seed, unsynced)))
                 .hasMessageMatching("(?s).*(damaged|was flushed).*");
+    }
+
+    /** A killed process leaves unsynced changes in the page cache, which recovery must not build on. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sto2_aPowerFailureDuringRecoveryFromAKillLosesNothing(boolean killedInSwitch) {
+        for (int seed = 1; seed <= 8; seed++) {
+            SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(seed));
+            Path directory = Path.of("simulated");
+            try (SimulatedStore first = new SimulatedStore(disk.volume(), directory)) {
+                first.put(List.of(1L));
+                first.flush();
+            }
+            SimulatedStore store = new SimulatedStore(disk.volume(), directory);
+            store.put(List.of(2L));
+            Path next = directory.resolve("CURRENT.next");
+            crashBefore(
+                    disk,
+                    CrashLoss.NOTHING,
+                    step -> step.kind() == DiskStep.Kind.SYNC
+                            && (killedInSwitch
+                                    ? step.path().endsWith(directory)
+                                            && disk.volume().exists(directory.resolve("gen-2"))
+                                            && !disk.volume().exists(next)
+                                    : step.path().endsWith("journal")));
+            assertThatThrownBy(() -> {
+                        store.flush();
+                        store.await(store.storage.defragment());
+                    })
+                    .hasRootCauseInstanceOf(SimulatedCrash.class);
+            crashBefore(disk, CrashLoss.RANDOM, step -> step.path().endsWith(killedInSwitch ? "gen-1" : "checksums"));
+            assertThatThrownBy(() -> new SimulatedStore(disk.volume(), directory))
+                    .isInstanceOf(SimulatedCrash.class);
+
+            assertThat(new SimulatedStore(disk.volume(), directory).rows()).contains(1L);
+        }
+    }
+
+    private static void crashBefore(SimulatedDisk disk, CrashLoss loss, Predicate<DiskStep> last) {
+        disk.observe(new DiskObserver() {
+            @Override
+            public void before(DiskStep step) {
+                if (last.test(step)) {
+                    disk.observe(new DiskObserver() {});
+                    disk.crash(loss);
+                }
+            }
+        });
     }
 
     private static final class Batches implements PowerFailures.Workload {

@@ -227,8 +227,7 @@ final class LogRecovery {
             segment.close();
             Volumes.deleteRecursively(files, segment.directory());
         }
-        if (!dropped.isEmpty()) {
-            files.syncDirectory(log);
-        }
+        // Also covers a deletion that a killed process did not sync
+        files.syncDirectory(log);
     }
 }

@@ -59,6 +59,8 @@ public final class Journal implements AutoCloseable {
      * @throws StorageFileDamage if a record other than the last one is damaged
      */
     void recover(Target target) throws IOException {
+        // A killed process may have left an unsynced record, whose pages must not reach the disk before it.
+        file.sync();
         long position = RECORDS_START;
         JournalRecord record = wholeRecord(position);
         while (record != null) {

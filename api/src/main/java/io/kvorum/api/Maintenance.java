@@ -31,7 +31,7 @@ public interface Maintenance {
     /** Tells the state of this member; always answers, from local state (R307). */
     void status(RequestContext context, StatusRequest request, Reply<StatusResponse> reply);
 
-    /** Gives unused space of this member back; its reads and writes wait meanwhile (R308). */
+    /** Reclaims the unused space of this member (R308). Unlike in etcd, its reads and writes continue meanwhile. */
     void defragment(RequestContext context, DefragmentRequest request, Reply<DefragmentResponse> reply);
 
     /** Hashes the whole backend; the value depends on the implementation. */

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * One protocol for clients. {@code create} only registers it (with the listener that it may share with others); then
- * {@link #bind}, {@link #beginMonitoring}, {@link #serve}, {@link #drain}, {@link #close}, in this order, from one thread;
- * all may block.
+ * {@link #bind}, {@link #beginMonitoring}, and {@link #serve} follow in this order on the starting thread. At shutdown, other
+ * threads call {@link #drain} and then {@link #close}. All may block.
  */
 public interface ClientTransport extends AutoCloseable {
     /**

@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param term the member's term
  * @param commitIndex highest index it knows to be committed
  * @param lastIndex highest index in its log
- * @param lastQuorumNanoseconds on a leader: monotonic time at which a quorum last confirmed it; else 0
+ * @param lastQuorumNanoseconds on a leader: a monotonic time no later than when it sent the last message that a quorum
+ *     acknowledged, not when the responses arrived, because leases rely on it; else 0
  * @param peers on a leader: what it knows of the others, ascending by id; else empty
  */
 public record ConsensusStatus(

@@ -22,8 +22,8 @@ public interface SnapshotSink {
 
     /**
      * Replaces the state by the sealed snapshot and makes it durable; {@code applied()} is its index when the stage
-     * completes. Called on the machine's lane, which goes on with other work while the snapshot is loaded; nothing is
-     * applied meanwhile.
+     * completes. Called on the machine's lane. The snapshot was loaded before {@link #seal} completed, so only the switch remains, which
+     * runs on that lane. The caller must apply no entries until the stage completes.
      */
     CompletionStage<Void> install();
 

@@ -29,8 +29,9 @@ public interface StorageBackend extends AutoCloseable {
      * Makes every batch applied before this call durable, as one prefix (STO-2).
      *
      * <p>Thread: the writer; constant time there as far as the backend can. One in flight: the engine waits for the stage
-     * before it calls again. The stage completes on any thread, possibly before the call returns; it fails if the
-     * promise cannot be given, the instance is unusable then and the node stops.
+     * before it calls again. The stage completes on any thread, possibly before the call returns; on a full disk it waits until
+     * there is space or the storage is closed, as do {@link #apply} and {@link LoadedRows#install}. Any other I/O error, and every failed
+     * sync, fails the stage: the instance is then unusable and the member stops (STO-9).
      */
     CompletionStage<Void> flush();
 

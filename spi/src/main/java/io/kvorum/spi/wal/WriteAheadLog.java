@@ -45,7 +45,8 @@ public interface WriteAheadLog extends AutoCloseable {
      *
      * @return number of records handed over; 0 if {@code fromLsn} is above {@link #appendedLsn()}
      * @throws IllegalArgumentException if {@code fromLsn} is below {@link #firstLsn()}
-     * @throws WalFailedException if a record cannot be read or is damaged
+     * @throws WalFailedException if a record cannot be read
+     * @throws WalCorruptionException if a record is damaged
      */
     int read(long fromLsn, int maxRecords, long maxBytes, RecordVisitor visitor);
 

@@ -1,51 +1,57 @@
 package io.kvorum.docs.examples;
 
-// region page
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.spi.volume.Volumes;
+// region page
 import io.kvorum.spi.wal.WalCorruptionException;
 import io.kvorum.spi.wal.WalFailedException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.zip.CRC32C;
 
 /**
- * Records one after the other: checksum of the rest, length of the payload, LSN, the LSN that was durable when it was
- * written, type, payload.
+ * The file {@code records} holds for each record a checksum, the payload's length, the LSN, the type and the payload. The file
+ * {@code synced} holds an LSN that is known to be durable, which distinguishes corruption from a torn tail (WAL-5).
  */
 final class RecordFile implements AutoCloseable {
-    private static final int HEADER_BYTES = 4 + 4 + 8 + 8 + 1;
+    private static final int HEADER_BYTES = 4 + 4 + 8 + 1;
     private static final long ROOM_BYTES = 64L << 20;
-    private static final long LAST_ROOM_BYTES = 16L << 20;
 
     private final Path path;
-    private final FileChannel channel;
+    private final Volume volume;
+    private final Deque<Closeable> opened = new ArrayDeque<>();
+    private final VolumeFile records;
+    private final VolumeFile synced;
 
-    RecordFile(Path directory) {
+    RecordFile(Volume volume, Path directory) {
+        this.volume = volume;
         path = directory.resolve("records");
         try {
-            Files.createDirectories(directory);
-            channel = FileChannel.open(
-                    path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            if (channel.tryLock() == null) {
-                throw new ComponentException(path + " is in use by another process");
+            Volumes.createDirectoryDurably(volume, directory);
+            opened.push(volume.lock(directory.resolve("lock"), false)); // WAL-1
+            if (!volume.exists(directory.resolve("synced"))) {
+                Volumes.replace(volume, directory.resolve("synced"), new byte[Long.BYTES]);
             }
-            try (FileChannel parent = FileChannel.open(directory, StandardOpenOption.READ)) {
-                parent.force(true);
-            }
-        } catch (OverlappingFileLockException failure) {
-            throw new ComponentException(path + " is open already", failure);
+            synced = volume.open(directory.resolve("synced"), Volume.Mode.WRITE);
+            opened.push(synced);
+            records = volume.open(path, Volume.Mode.CREATE);
+            opened.push(records);
+            volume.syncDirectory(directory);
         } catch (IOException failure) {
+            close();
             throw new ComponentException("cannot open " + path + ": " + failure, failure);
         }
     }
 
-    record Found(long lsn, long durableLsn, byte type, ByteBuffer payload) {}
+    record Found(long lsn, byte type, ByteBuffer payload) {}
 
     interface FoundVisitor {
         void found(long position, Found record);
@@ -62,23 +68,16 @@ final class RecordFile implements AutoCloseable {
                 position = next;
                 lsn++;
             }
-            refuseIfSyncedOnce(position, lsn);
-            channel.truncate(position);
-            channel.force(true);
+            ByteBuffer mark = ByteBuffer.allocate(Long.BYTES);
+            synced.read(mark, 0);
+            if (lsn <= mark.getLong(0)) {
+                throw new WalCorruptionException(path + " is damaged at byte " + position, null);
+            }
+            records.truncate(position);
+            sync(lsn - 1);
             return position;
         } catch (IOException failure) {
             throw new WalFailedException("cannot read " + path, failure);
-        }
-    }
-
-    /** A later record that says this one was durable proves damage: nothing synced follows a torn end. */
-    private void refuseIfSyncedOnce(long position, long lsn) throws IOException {
-        for (long later = position + 1; later + HEADER_BYTES <= channel.size(); later++) {
-            Found found = tryRead(later, 0);
-            if (found != null && found.lsn() > lsn && found.durableLsn() >= lsn) {
-                throw new WalCorruptionException(
-                        path + " is damaged at byte " + position + ", where record " + lsn + " was", null);
-            }
         }
     }
 
@@ -94,7 +93,7 @@ final class RecordFile implements AutoCloseable {
         }
     }
 
-    /** The record at a place, or null if there is no sound one; LSN 0 stands for any. */
+    /** The record at a place, or null if there is no sound one. */
     private Found tryRead(long position, long lsn) throws IOException {
         ByteBuffer header = read(position, HEADER_BYTES);
         if (header.remaining() < HEADER_BYTES) {
@@ -102,41 +101,39 @@ final class RecordFile implements AutoCloseable {
         }
         int checksum = header.getInt();
         int length = header.getInt();
-        Found found = new Found(header.getLong(), header.getLong(), header.get(), null);
-        boolean plausible = length >= 0
-                && length <= channel.size() - position - HEADER_BYTES
-                && found.lsn() > found.durableLsn()
-                && found.durableLsn() >= 0
-                && (lsn == 0 || found.lsn() == lsn);
-        if (!plausible) {
+        if (header.getLong() != lsn || length < 0 || length > records.length() - position - HEADER_BYTES) {
             return null;
         }
+        byte type = header.get();
         ByteBuffer payload = read(position + HEADER_BYTES, length);
         boolean sound = checksum == checksum(header.position(4).slice(), payload.duplicate());
-        return sound ? new Found(found.lsn(), found.durableLsn(), found.type(), payload.asReadOnlyBuffer()) : null;
+        return sound ? new Found(lsn, type, payload.asReadOnlyBuffer()) : null;
     }
 
     private ByteBuffer read(long position, int length) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(length);
-        while (buffer.hasRemaining() && channel.read(buffer, position + buffer.position()) > 0) {}
+        records.read(buffer, position);
         return buffer.flip();
     }
 
     /** Returns the position after the new record. */
-    long write(long position, long lsn, long durableLsn, byte type, Bytes... payload) throws IOException {
+    long write(long position, long lsn, byte type, Bytes... payload) throws IOException {
         int length = 0;
         for (Bytes part : payload) {
             length += part.length();
         }
         ByteBuffer record = ByteBuffer.allocate(HEADER_BYTES + length);
-        record.putInt(0).putInt(length).putLong(lsn).putLong(durableLsn).put(type);
+        record.putInt(0).putInt(length).putLong(lsn).put(type);
         for (Bytes part : payload) {
             record.put(part.toByteBuffer());
         }
         record.flip();
         record.putInt(0, checksum(record.duplicate().position(4)));
-        while (record.hasRemaining()) {
-            channel.write(record, position + record.position());
+        try {
+            records.write(record, position);
+        } catch (VolumeFullException full) {
+            records.truncate(position);
+            throw full;
         }
         return position + record.limit();
     }
@@ -149,23 +146,23 @@ final class RecordFile implements AutoCloseable {
         return (int) checksum.getValue();
     }
 
-    void force() throws IOException {
-        channel.force(false);
+    void sync(long lsn) throws IOException {
+        records.sync();
+        // The mark needs no sync: an older value is still true.
+        synced.write(ByteBuffer.allocate(Long.BYTES).putLong(0, lsn), 0);
     }
 
     /** Enough for a while: with less, clients' writes are to be refused (WAL-8). */
     boolean isRoomy() {
-        return path.toFile().getUsableSpace() > ROOM_BYTES;
-    }
-
-    boolean hasRoomFor(long length) {
-        return path.toFile().getUsableSpace() - length > LAST_ROOM_BYTES;
+        return volume.usableBytes(path) > ROOM_BYTES;
     }
 
     @Override
     public void close() {
         try {
-            channel.close();
+            while (!opened.isEmpty()) {
+                opened.pop().close();
+            }
         } catch (IOException failure) {
             throw new WalFailedException("cannot close " + path, failure);
         }

@@ -1,19 +1,19 @@
 package io.kvorum.docs.examples;
 
-// region page
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.spi.volume.Volumes;
+// region page
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
@@ -21,30 +21,34 @@ import java.util.zip.CRC32C;
 final class RowFile {
     private static final int CHECKSUM_BYTES = 8;
 
-    private final Path directory;
+    private final Volume volume;
     private final Path file;
+    private volatile long size;
+    private volatile boolean waitsForSpace = true;
 
-    RowFile(Path directory) {
+    RowFile(Volume volume, Path directory) {
         try {
-            Files.createDirectories(directory);
+            Volumes.createDirectoryDurably(volume, directory);
         } catch (IOException failure) {
             throw new ComponentException("cannot make " + directory + ": " + failure, failure);
         }
-        this.directory = directory;
+        this.volume = volume;
         this.file = directory.resolve("rows");
     }
 
     long size() {
-        return file.toFile().length();
+        return size;
     }
 
     RowMaps read() {
         RowMaps rows = new RowMaps();
-        if (!Files.exists(file)) {
+        if (!volume.exists(file)) {
             return rows;
         }
         try {
-            byte[] content = Files.readAllBytes(file);
+            byte[] content = Volumes.read(volume, file);
+            size = content.length;
+            volume.syncDirectory(file.getParent()); // a killed process may not have synced its rename
             ByteBuffer in = ByteBuffer.wrap(content);
             int end = content.length - CHECKSUM_BYTES;
             if (end < 0 || in.getLong(end) != checksum(content, end)) {
@@ -67,21 +71,38 @@ final class RowFile {
 
     /** Returns when the new content would survive a loss of power. */
     void replace(RowMaps rows) {
-        Path draft = directory.resolve("rows.draft");
         try {
-            Files.write(draft, encode(rows));
-            force(draft, StandardOpenOption.WRITE);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            force(directory, StandardOpenOption.READ);
+            byte[] content = encode(rows);
+            while (!tryReplace(content)) {
+                volume.awaitSpace();
+            }
+            size = content.length;
         } catch (IOException failure) {
             throw new StorageException("cannot write " + file, failure);
         }
     }
 
-    private static void force(Path path, StandardOpenOption mode) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, mode)) {
-            channel.force(true);
+    /** The steps of {@code Volumes.replace}. Returns false if the disk is full. */
+    private boolean tryReplace(byte[] content) throws IOException {
+        Path draftName = file.resolveSibling("rows.draft");
+        try {
+            try (VolumeFile draft = volume.open(draftName, Volume.Mode.CREATE)) {
+                draft.truncate(0);
+                draft.write(ByteBuffer.wrap(content), 0);
+                draft.sync();
+            }
+            Volumes.renameDurably(volume, draftName, file);
+            return true;
+        } catch (VolumeFullException full) {
+            if (!waitsForSpace) {
+                throw full;
+            }
+            return false;
         }
+    }
+
+    void stopWaiting() {
+        waitsForSpace = false;
     }
 
     private static byte[] encode(RowMaps rows) throws IOException {

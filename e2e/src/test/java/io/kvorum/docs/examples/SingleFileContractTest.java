@@ -1,12 +1,13 @@
 package io.kvorum.docs.examples;
 
-// region page
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.tck.wal.WriteAheadLogContract;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
+// region page
 
 /** The log of the page keeps the rules that every log keeps. */
 final class SingleFileContractTest extends WriteAheadLogContract {
@@ -15,7 +16,24 @@ final class SingleFileContractTest extends WriteAheadLogContract {
         return new SingleFilePlugin.Factory();
     }
 
-    /** Optional: says how to tear the tail, so that WAL-5 is tested too. */
+    /** Enables simulated power failures, I/O errors and full disks. */
+    @Override
+    protected boolean usesVolume() {
+        return true;
+    }
+
+    @Override
+    protected Optional<Path> newestFile(Path directory) {
+        return Optional.of(directory.resolve("records"));
+    }
+
+    /** Cutting off a byte is corruption if the record was synced. */
+    @Override
+    protected boolean damageSynced(Path directory) {
+        return tearTail(directory);
+    }
+
+    /** Says how to tear the tail, so that WAL-5 is tested too. */
     @Override
     protected boolean tearTail(Path directory) {
         try (RandomAccessFile file =

@@ -1,7 +1,9 @@
 package io.kvorum.docs.examples;
 
-// region page
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.volume.VolumeFullException;
+// region page
 import io.kvorum.spi.wal.RecordVisitor;
 import io.kvorum.spi.wal.SpaceState;
 import io.kvorum.spi.wal.WalFailedException;
@@ -9,12 +11,14 @@ import io.kvorum.spi.wal.WalFullException;
 import io.kvorum.spi.wal.WalLimits;
 import io.kvorum.spi.wal.WriteAheadLog;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** An open log in one file, which is never shortened: {@code releaseBefore} may keep more than it was told (WAL-9). */
 final class SingleFileLog implements WriteAheadLog {
+    private final NodeRuntime runtime;
     private final RecordFile file;
     private final long recordBytesMax;
     private final List<Long> positions = new ArrayList<>(); // of record LSN - 1; guarded by itself
@@ -23,10 +27,11 @@ final class SingleFileLog implements WriteAheadLog {
     private volatile long appendedLsn;
     private volatile long durableLsn;
     private volatile String failed;
-    private volatile SpaceState space = SpaceState.OK;
-    private volatile Consumer<SpaceState> listener = state -> {};
+    private SpaceState space = SpaceState.OK;
+    private Consumer<SpaceState> listener = state -> {};
 
-    SingleFileLog(RecordFile file, long recordBytesMax, RecordVisitor replay) {
+    SingleFileLog(NodeRuntime runtime, RecordFile file, long recordBytesMax, RecordVisitor replay) {
+        this.runtime = runtime;
         this.file = file;
         this.recordBytesMax = recordBytesMax;
         end = file.recover((position, found) -> {
@@ -35,6 +40,7 @@ final class SingleFileLog implements WriteAheadLog {
             replay.record(found.lsn(), found.type(), found.payload());
         });
         durableLsn = appendedLsn; // WAL-6: recover() has synced what it accepted
+        pollSpace();
     }
 
     @Override
@@ -48,18 +54,18 @@ final class SingleFileLog implements WriteAheadLog {
         if (length > recordBytesMax) { // WAL-10
             throw new IllegalArgumentException("record of " + length + " bytes; at most " + recordBytesMax);
         }
-        if (space == SpaceState.LOW && !file.hasRoomFor(length)) {
-            throw new WalFullException("no room for a record of " + length + " bytes");
-        }
+        checkSpace();
         long lsn = appendedLsn + 1;
         try {
-            long next = file.write(end, lsn, durableLsn, type, payload);
+            long next = file.write(end, lsn, type, payload);
             synchronized (positions) {
                 positions.add(end);
             }
             end = next;
             appendedLsn = lsn;
             return lsn;
+        } catch (VolumeFullException full) {
+            throw new WalFullException("no room for a record of " + length + " bytes");
         } catch (IOException failure) {
             throw fail("cannot append to " + file, failure);
         }
@@ -70,12 +76,12 @@ final class SingleFileLog implements WriteAheadLog {
         requireUsable();
         long covered = appendedLsn;
         try {
-            file.force();
+            file.sync(covered);
         } catch (IOException failure) {
             throw fail("cannot sync " + file, failure);
         }
         durableLsn = covered;
-        announce(file.isRoomy() ? SpaceState.OK : SpaceState.LOW);
+
         return covered;
     }
 
@@ -131,12 +137,21 @@ final class SingleFileLog implements WriteAheadLog {
     }
 
     @Override
-    public void onSpace(Consumer<SpaceState> newListener) {
+    public synchronized void onSpace(Consumer<SpaceState> newListener) {
         listener = newListener;
         newListener.accept(space);
     }
 
-    private void announce(SpaceState present) {
+    /** Space can return while nothing is appended (WAL-8). */
+    private void pollSpace() {
+        if (failed == null) {
+            checkSpace();
+            runtime.schedule(runtime.lane("wal-space", 1), Duration.ofSeconds(1), this::pollSpace);
+        }
+    }
+
+    private synchronized void checkSpace() {
+        SpaceState present = file.isRoomy() ? SpaceState.OK : SpaceState.LOW;
         if (present != space) {
             space = present;
             listener.accept(present);

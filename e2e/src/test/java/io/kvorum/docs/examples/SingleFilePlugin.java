@@ -51,9 +51,9 @@ public final class SingleFilePlugin implements KvorumPlugin {
                         "records of " + context.recordBytesRequired() + " bytes are needed; raise " + RECORD_BYTES_MAX);
             }
             return replay -> {
-                RecordFile file = new RecordFile(context.directory());
+                RecordFile file = new RecordFile(context.volume(), context.directory());
                 try {
-                    return new SingleFileLog(file, recordBytesMax, replay);
+                    return new SingleFileLog(context.runtime(), file, recordBytesMax, replay);
                 } catch (RuntimeException failure) {
                     file.close();
                     throw failure;

@@ -5,22 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.simulation.DefaultParts;
 import io.kvorum.simulation.SingleMemberRun;
-import io.kvorum.simulation.node.AtCrash;
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.tck.Seeds;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 
 final class SingleFileSimulationTest {
     @TestFactory
-    Stream<DynamicTest> aMemberSurvivesCrashes(@TempDir Path directory) {
-        Parts parts =
-                DefaultParts.raft().withRealWal(new SingleFilePlugin.Factory(), Map.of(), directory, AtCrash.KILLED);
+    Stream<DynamicTest> aMemberSurvivesCrashes() {
+        Parts parts = DefaultParts.raft().withWal(disk -> new SingleFilePlugin.Factory());
         return Seeds.tests(seed -> {
             assertThat(new SingleMemberRun(seed, parts)
                             .withRandomCrashes(Duration.ofSeconds(10))

@@ -21,7 +21,13 @@ final class WholeFileContractTest extends StorageBackendContract {
         return false;
     }
 
-    /** Optional: says how to damage a row, so that STO-8 is tested too. */
+    /** Enables simulated power failures, I/O errors and full disks. */
+    @Override
+    protected boolean usesVolume() {
+        return true;
+    }
+
+    /** Says how to damage a row, so that STO-8 is tested too. */
     @Override
     protected boolean damage(Path directory) {
         Path file = directory.resolve("rows");

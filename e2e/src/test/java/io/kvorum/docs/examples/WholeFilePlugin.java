@@ -35,7 +35,7 @@ public final class WholeFilePlugin implements KvorumPlugin {
 
         @Override
         public StorageBackend create(Config config, StorageContext context) {
-            return new WholeFileStorage(context.directory());
+            return new WholeFileStorage(new RowFile(context.volume(), context.directory()));
         }
     }
 }

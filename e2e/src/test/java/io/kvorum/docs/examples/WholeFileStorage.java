@@ -13,7 +13,6 @@ import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -25,8 +24,8 @@ final class WholeFileStorage implements StorageBackend {
     // The writer's: whether a snapshot looks at the present maps, which are then never changed again (STO-5).
     private boolean frozen;
 
-    WholeFileStorage(Path directory) {
-        file = new RowFile(directory);
+    WholeFileStorage(RowFile file) {
+        this.file = file;
         rows = file.read(); // STO-2: what the last completed flush wrote
     }
 
@@ -129,6 +128,7 @@ final class WholeFileStorage implements StorageBackend {
     @Override
     public void close() {
         unusable = "it is closed";
+        file.stopWaiting();
     }
 
     private RowMaps usable() {

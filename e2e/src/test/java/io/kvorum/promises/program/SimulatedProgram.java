@@ -2,7 +2,6 @@ package io.kvorum.promises.program;
 
 import io.kvorum.docs.examples.WholeFileInSimulation;
 import io.kvorum.simulation.SingleMemberRun;
-import java.nio.file.Path;
 
 /** Runs the storage of the page in the simulation, as its author would. */
 public final class SimulatedProgram {
@@ -14,7 +13,7 @@ public final class SimulatedProgram {
      * @param arguments a directory for its files
      */
     public static void main(String[] arguments) {
-        SingleMemberRun.Result result = WholeFileInSimulation.run(1, Path.of(arguments[0]));
+        SingleMemberRun.Result result = WholeFileInSimulation.run(1);
         System.out.println("violations " + result.violations() + ", wrote " + (result.revisions() > 0));
     }
 }

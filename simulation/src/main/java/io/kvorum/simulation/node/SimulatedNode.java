@@ -30,16 +30,18 @@ import io.kvorum.spi.peer.PeerContext;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
-import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.state.deferred.DeferringStorage;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
+import io.kvorum.tck.FixedStorageContext;
+import io.kvorum.tck.FixedWalContext;
 import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -373,6 +375,12 @@ public final class SimulatedNode {
         } catch (SimulatedCrash crash) {
             runtime.crash();
             return false;
+        } catch (RuntimeException failure) {
+            // A plug-in may have wrapped the crash.
+            if (powered) {
+                throw failure;
+            }
+            return false;
         }
     }
 
@@ -384,12 +392,11 @@ public final class SimulatedNode {
     private void startParts(Bootstrap bootstrap) {
         StorageFactory storageFactory = parts.storage().apply(disk);
         DeferringStorage deferring = new DeferringStorage(
-                storageFactory.create(Config.defaults(storageFactory.configKeys()), new NodeStorageContext()),
+                storageFactory.create(Config.defaults(storageFactory.configKeys()), storageContext()),
                 APPLIED_AHEAD_BYTES);
         storage = watch.watch(id, deferring);
         WalFactory walFactory = parts.wal().apply(disk);
-        WalOpener wal =
-                watch.watch(id, walFactory.create(Config.defaults(walFactory.configKeys()), new NodeWalContext()));
+        WalOpener wal = watch.watch(id, walFactory.create(Config.defaults(walFactory.configKeys()), walContext()));
         ConsensusFactory consensusFactory = consensusFactory();
         PeerTransport peers = parts.peers()
                 .apply(new SimulatedPeerTransportFactory(network)
@@ -458,43 +465,14 @@ public final class SimulatedNode {
     private record NodeExporterContext(NodeRuntime runtime, long clusterId, MemberId memberId)
             implements ExporterContext {}
 
-    private final class NodeStorageContext implements StorageContext {
-        @Override
-        public NodeRuntime runtime() {
-            return runtime;
-        }
-
-        @Override
-        public Path directory() {
-            return directory.resolve("storage");
-        }
-
-        @Override
-        public List<Keyspace> keyspaces() {
-            return Engine.keyspaces();
-        }
-
-        @Override
-        public long valueBytesRequired() {
-            return REQUEST_BYTES_MAX;
-        }
+    private StorageContext storageContext() {
+        return new FixedStorageContext(runtime, directory.resolve("storage"), Engine.keyspaces(), REQUEST_BYTES_MAX)
+                .withVolume(disk.volume());
     }
 
-    private final class NodeWalContext implements WalContext {
-        @Override
-        public NodeRuntime runtime() {
-            return runtime;
-        }
-
-        @Override
-        public Path directory() {
-            return directory.resolve("wal");
-        }
-
-        @Override
-        public long recordBytesRequired() {
-            return Engine.commandBytesMax(REQUEST_BYTES_MAX);
-        }
+    private WalContext walContext() {
+        return new FixedWalContext(runtime, directory.resolve("wal"), Engine.commandBytesMax(REQUEST_BYTES_MAX))
+                .withVolume(disk.volume());
     }
 
     private final class NodePeerContext implements PeerContext {
@@ -579,6 +557,11 @@ public final class SimulatedNode {
         @Override
         public Path directory() {
             return directory.resolve("consensus");
+        }
+
+        @Override
+        public Volume volume() {
+            return disk.volume();
         }
 
         @Override

@@ -30,7 +30,12 @@ final class ChildJvm {
         if (kind == LogKind.CHRONICLE) {
             command.addAll(FLAGS);
         }
-        command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of(
+                "-XX:+ErrorFileToStdout",
+                "-XX:-CreateCoredumpOnCrash",
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-cp", classPath(kind), program.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);

@@ -20,6 +20,7 @@ final class SimulatedLane implements Lane {
     private int signals;
     private boolean ready;
     private boolean delayed;
+    private long blockedUntil;
 
     /** Tasks that have waited out the lane's delay. */
     private int due;
@@ -95,7 +96,7 @@ final class SimulatedLane implements Lane {
     }
 
     void makeReady() {
-        if (ready || delayed || tasks.isEmpty() || !runtime.running()) {
+        if (ready || delayed || simulation.nanoseconds() < blockedUntil || tasks.isEmpty() || !runtime.running()) {
             return;
         }
         Duration delay = due == 0 ? runtime.delayOf(name, kind) : Duration.ZERO;
@@ -110,6 +111,12 @@ final class SimulatedLane implements Lane {
                 makeReady();
             });
         }
+    }
+
+    void block(Duration time) {
+        suspend();
+        blockedUntil = Math.max(blockedUntil, simulation.nanoseconds()) + time.toNanos();
+        simulation.at(blockedUntil, this::makeReady);
     }
 
     void suspend() {

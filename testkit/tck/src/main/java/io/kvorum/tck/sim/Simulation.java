@@ -1,5 +1,6 @@
 package io.kvorum.tck.sim;
 
+import io.kvorum.spi.Experimental;
 import io.kvorum.spi.runtime.Cancellable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,6 +102,14 @@ public final class Simulation {
         Timer timer = new Timer(time, tieBreak(), nextTimer++, event);
         timers.add(timer);
         return timer;
+    }
+
+    /** Makes the lane of the running task, if any, wait this much longer before its next task, as blocking I/O would. */
+    @Experimental
+    public void blockCurrentLane(Duration time) {
+        if (current() != null && !time.isZero()) {
+            current().block(time);
+        }
     }
 
     /** Runs what is next; false if nothing ever will be. */

@@ -3,7 +3,9 @@ package io.kvorum.tck.sim.disk;
 import io.kvorum.spi.Experimental;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.tck.sim.SimulatedCrash;
+import io.kvorum.tck.sim.Simulation;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -28,6 +30,7 @@ public final class SimulatedDisk {
     private final List<Runnable> discardListeners = new ArrayList<>();
     private Runnable spaceListener = () -> {};
     private long capacity = Long.MAX_VALUE;
+    private Runnable syncDelay = () -> {};
     private long used;
     private long steps;
     private int life = 1;
@@ -144,6 +147,12 @@ public final class SimulatedDisk {
         failNextWrite = false;
     }
 
+    /** Makes each sync delay the next task of the calling lane. The task that syncs still completes at once. */
+    @Experimental
+    public synchronized void setSyncLatency(Simulation simulation, Duration latency) {
+        syncDelay = () -> simulation.blockCurrentLane(latency);
+    }
+
     /** Limits the space of all files together; may be below what they use. */
     public void setCapacity(long bytes) {
         synchronized (this) {
@@ -223,6 +232,9 @@ public final class SimulatedDisk {
 
     void before(DiskStep.Kind kind, Path path) {
         steps++;
+        if (kind == DiskStep.Kind.SYNC) {
+            syncDelay.run();
+        }
         observer.before(new DiskStep(steps, kind, path));
     }
 

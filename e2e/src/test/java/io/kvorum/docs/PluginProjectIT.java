@@ -149,14 +149,13 @@ final class PluginProjectIT {
         build.run(0, project, "validate", "-Pcompare");
         assertThat(project.resolve("target/report.json")).doesNotExist();
 
-        // The contract tests and the simulation cannot see a missing fsync.
+        // A missing sync fails the project's own tests, and real power cuts confirm it.
+        replace(project.resolve("src/main/java/com/example/RowFile.java"), "draft.sync();", "");
+        assertThat(build.run(1, project, "test", "-Dtest=MyContractTest#*whatWasFlushed*"))
+                .contains("check for a missing sync");
         BenchmarkTool.assumePowerCuts();
-        replace(
-                project.resolve("src/main/java/com/example/RowFile.java"),
-                "force(draft, StandardOpenOption.WRITE);",
-                "");
-        assertThat(report(1, project, "--checks=rules,simulation,power-cuts --cuts=20 --seed=1"))
-                .contains("rules: passed", "simulation: passed", "FAILED: these checks found a fault: power-cuts.")
+        assertThat(report(1, project, "--checks=power-cuts --cuts=20 --seed=1"))
+                .contains("FAILED: these checks found a fault: power-cuts.")
                 .containsPattern("the acknowledged \\w+ of key key-\\d+ at revision \\d+ is lost");
     }
 

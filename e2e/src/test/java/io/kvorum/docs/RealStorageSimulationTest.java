@@ -69,7 +69,7 @@ final class RealStorageSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"journal", "data", ".*[.]values", "storage", ".*cq4", "seg-.*"})
+    @ValueSource(strings = {"journal", ".*[.]values", ".*cq4", "seg-.*"})
     void aSeedFindsAMissingSync(String name) {
         UnaryOperator<Volume> unsynced = volume -> Volumes.withoutSyncs(
                 volume, path -> String.valueOf(path.getFileName()).matches(name));

@@ -18,7 +18,9 @@ final class DeniedUnsafeIT {
         // Large enough to be compressed into a value file
         String value = "YWJj".repeat(4_000);
         try (ServerProcess server = ServerProcess.in(directory)
-                .variable("JDK_JAVA_OPTIONS", "--sun-misc-unsafe-memory-access=deny")
+                .variable(
+                        "KVORUM_JAVA_OPTS",
+                        PackagedServer.javaOptions("-XX:MaxRAM=512m") + " --sun-misc-unsafe-memory-access=deny")
                 .start()) {
             post(server, "put", "{\"key\": \"YQ==\", \"value\": \"" + value + "\"}");
             assertThat(server.log())

@@ -380,6 +380,7 @@
                       <src>${project.build.directory}/kvorum-${project.version}.tar.gz</src>
                       <type>archive</type>
                       <includes>*/bin/**</includes>
+                      <excludes>**/*.cmd</excludes>
                       <mapper>
                         <type>perm</type>
                         <strip>1</strip>

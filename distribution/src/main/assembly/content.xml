@@ -6,7 +6,19 @@
     <fileSet>
       <directory>src/main/launcher</directory>
       <outputDirectory>bin</outputDirectory>
+      <excludes>
+        <exclude>*.cmd</exclude>
+      </excludes>
       <fileMode>0755</fileMode>
+    </fileSet>
+    <!-- Not executable, so that Unix shells do not complete their names -->
+    <fileSet>
+      <directory>src/main/launcher</directory>
+      <outputDirectory>bin</outputDirectory>
+      <includes>
+        <include>*.cmd</include>
+      </includes>
+      <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
       <directory>src/main/conf</directory>

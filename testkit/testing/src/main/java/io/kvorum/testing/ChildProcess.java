@@ -3,6 +3,7 @@ package io.kvorum.testing;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
  * this JVM exits. Thread-safe.
  */
 public final class ChildProcess implements AutoCloseable {
-    /** The exit status after {@link #kill}. */
+    /** The exit status after {@link #kill}, except on Windows. */
     public static final int KILLED = 137;
 
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(90);
@@ -94,7 +95,8 @@ public final class ChildProcess implements AutoCloseable {
     /** Returns all output so far. Also works after the process has exited. */
     public String log() {
         try {
-            return Files.readString(log);
+            // Replaces malformed input: on Windows, programs write in the system's code page.
+            return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -117,7 +119,7 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Sends SIGTERM and waits for the process to exit.
+     * Sends SIGTERM and waits for the process to exit. On Windows, it kills the process.
      *
      * @return its exit status
      * @throws IllegalStateException if it does not exit within 90 seconds; the message includes its output

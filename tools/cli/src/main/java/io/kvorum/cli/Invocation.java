@@ -54,7 +54,8 @@ public record Invocation(
         try {
             return directory.resolve(name);
         } catch (InvalidPathException unusable) {
-            throw Failure.badArguments("cannot use the file name \"" + name + "\": file names must be valid UTF-8");
+            String reason = Windows.isCurrent() ? unusable.getReason() : "file names must be valid UTF-8";
+            throw Failure.badArguments("cannot use the file name \"" + name + "\": " + reason);
         }
     }
 }

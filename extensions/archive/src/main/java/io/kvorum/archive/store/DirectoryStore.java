@@ -2,6 +2,7 @@ package io.kvorum.archive.store;
 
 import io.kvorum.formats.PrivateFiles;
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -44,7 +45,12 @@ final class DirectoryStore implements ObjectStore {
             throw new IllegalArgumentException(
                     "a file URL has three slashes and an absolute path, as in file:///backup/kvorum");
         }
-        return new DirectoryStore(Path.of(url.getPath()));
+        return new DirectoryStore(path(url));
+    }
+
+    /** Unlike {@code Path.of}, {@link File} accepts the slash before the drive in {@code file:///C:/backup}. */
+    static Path path(URI url) {
+        return new File(url.getPath()).toPath();
     }
 
     @Override

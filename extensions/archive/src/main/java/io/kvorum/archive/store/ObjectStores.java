@@ -48,13 +48,13 @@ public final class ObjectStores {
         URI url = parse(location);
         String scheme = url.getScheme().toLowerCase(Locale.ROOT);
         return scheme.equals("file")
-                ? canonical(url.getPath())
+                ? canonical(DirectoryStore.path(url).toString())
                 : scheme + "://" + url.getAuthority() + url.getPath().replaceFirst("/+$", "");
     }
 
-    /** Whether a location is a URL, as opposed to a path. */
+    /** Whether a location is a URL, as opposed to a path. A single letter before the colon is a Windows drive. */
     public static boolean isUrl(String location) {
-        return location.matches("(?s)[A-Za-z][A-Za-z0-9+.-]*:/.*");
+        return location.matches("(?s)[A-Za-z][A-Za-z0-9+.-]+:/.*");
     }
 
     // The messages omit the URL, which may contain a password.

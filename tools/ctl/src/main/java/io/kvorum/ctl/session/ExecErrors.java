@@ -3,6 +3,7 @@ package io.kvorum.ctl.session;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.text.Quoted;
 import io.kvorum.cli.text.Text;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +34,11 @@ final class ExecErrors {
         if (!Text.isUtf8(program)) {
             return "exec: " + Quoted.quote(program) + ": file names must be valid UTF-8";
         }
-        if (program.contains("/")) {
+        if (program.contains("/") || program.contains(File.separator)) {
             return forkExec(program, failure);
         }
-        for (String directory : invocation.variable("PATH").split(":")) {
-            Path file = invocation.file(directory).resolve(program);
+        for (String directory : invocation.variable("PATH").split(File.pathSeparator)) {
+            Path file = Invocation.file(invocation.file(directory), program);
             if (Files.isRegularFile(file) && Files.isExecutable(file)) {
                 return forkExec(file.toString(), failure);
             }

@@ -7,6 +7,7 @@ import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.ctl.server.ServerPool;
+import io.kvorum.ctl.terminal.OpenedTerminal;
 
 /** Runs many commands on one connection. */
 public final class Shell implements Action {
@@ -37,7 +38,7 @@ public final class Shell implements Action {
         Commands commands = new Commands(line, invocation);
         int status;
         try (ServerPool pool = new ServerPool()) {
-            status = invocation.process().hasTerminal()
+            status = OpenedTerminal.isAvailable(invocation)
                     ? new Prompt(commands, invocation, pool).run()
                     : new Script(commands, invocation, line.isOn("keep-going")).run(pool);
         }

@@ -14,6 +14,7 @@ import io.kvorum.ctl.metrics.MetricsReader;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.ConnectionFlags;
 import io.kvorum.ctl.session.Session;
+import io.kvorum.ctl.terminal.OpenedTerminal;
 import java.util.List;
 
 /** The {@code top} command: live statistics of a cluster. */
@@ -62,7 +63,7 @@ public final class Top implements Action {
         List<String> urls = line.isGiven("metrics-url") ? line.list("metrics-url") : List.of();
         boolean isLive = !line.isOn("once")
                 && printer.is("simple")
-                && invocation.process().hasTerminal()
+                && OpenedTerminal.isAvailable(invocation)
                 && !invocation.variable("TERM").equals("dumb");
         MetricsReader reader;
         try {

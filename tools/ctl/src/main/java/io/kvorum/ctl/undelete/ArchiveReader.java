@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Invocation;
+import io.kvorum.cli.Windows;
 import io.kvorum.cli.extract.ArchiveExtract;
 import io.kvorum.cli.extract.KeyFile;
 import io.kvorum.ctl.session.StartedProgram;
@@ -19,7 +20,7 @@ import java.util.Objects;
 
 /** Reads an archive through {@code kvorumutl}, because a replay needs the server's classes and JVM options. */
 record ArchiveReader(CommandLine line, Invocation invocation, ByteString prefix, long clusterId, Path directory) {
-    private static final String PROGRAM = "kvorumutl";
+    private static final String PROGRAM = Windows.isCurrent() ? "kvorumutl.cmd" : "kvorumutl";
 
     /**
      * Writes {@link KeyFile#past}.
@@ -44,7 +45,7 @@ record ArchiveReader(CommandLine line, Invocation invocation, ByteString prefix,
             command.add("--" + Undelete.ACCEPT_INCOMPLETE);
         }
         command.addAll(List.of("--", line.text(Undelete.ARCHIVE)));
-        if (run(command) != 0) {
+        if (run(Windows.isCurrent() ? Windows.quoted(command) : command) != 0) {
             throw new Failure(Failure.ERROR, "cannot read the archive; no key was restored");
         }
         return ArchiveExtract.readFrom(directory);

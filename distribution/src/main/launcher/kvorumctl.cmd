@@ -1,0 +1,10 @@
+@echo off
+rem The command-line client for Kvorum and etcd; see "kvorumctl help".
+setlocal DisableDelayedExpansion
+for %%d in ("%~dp0..") do set "_kv_home=%%~fd"
+set "_kv_java=java"
+if exist "%JAVA_HOME%\bin\java.exe" set "_kv_java=%JAVA_HOME%\bin\java.exe"
+
+"%_kv_java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djdk.console=java.base ^
+  %KVORUMCTL_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.ctl.Main kvorumctl %*
+exit /b %ERRORLEVEL%

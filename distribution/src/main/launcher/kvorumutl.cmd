@@ -1,0 +1,13 @@
+@echo off
+rem Works on snapshot files and on the data directories of stopped members; see "kvorumutl help".
+setlocal DisableDelayedExpansion
+for %%d in ("%~dp0..") do set "_kv_home=%%~fd"
+set "_kv_java=java"
+if exist "%JAVA_HOME%\bin\java.exe" set "_kv_java=%JAVA_HOME%\bin\java.exe"
+
+"%_kv_java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djdk.console=java.base ^
+  --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED ^
+  --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ^
+  -Dsun.misc.unsafe.memory.access=allow "-Dkvorum.home=%_kv_home%" ^
+  %KVORUMUTL_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.utl.Main kvorumutl %*
+exit /b %ERRORLEVEL%

@@ -2,34 +2,25 @@ package io.kvorum.ratis;
 
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Syncs the log directory before other members rely on a change in it. Ratis syncs the content of its files, but never the directory: a
  * power loss could undo the rename that stores a term or a vote, or lose a new segment. A failed sync halts the member. Thread-safe.
  */
 final class DirectorySync implements AutoCloseable {
-    /** Makes the entries of a directory durable. */
-    interface Disk {
-        void sync(Path directory) throws IOException;
-    }
 
     /** @param pin keeps the file's key from being reused by a new segment of the same name */
-    private record Segment(Path file, @Nullable Object key, FileChannel pin) {}
+    private record Segment(Path file, String key, VolumeFile pin) {}
 
     private final LogDirectory directory;
-    private final Disk disk;
+    private final Volume volume;
     private final NodeRuntime runtime;
     private volatile long syncedTerm = -1;
     // Guarded by this
@@ -37,9 +28,9 @@ final class DirectorySync implements AutoCloseable {
     private boolean parentsSynced;
     private boolean failed;
 
-    DirectorySync(LogDirectory directory, Disk disk, NodeRuntime runtime) {
+    DirectorySync(LogDirectory directory, Volume volume, NodeRuntime runtime) {
         this.directory = directory;
-        this.disk = disk;
+        this.volume = volume;
         this.runtime = runtime;
     }
 
@@ -69,23 +60,29 @@ final class DirectorySync implements AutoCloseable {
             Optional<Path> open = directory.openSegment();
             if (open.isPresent()) {
                 syncedSegment = Optional.of(new Segment(
-                        open.get(), key(open.get()), FileChannel.open(open.get(), StandardOpenOption.READ)));
+                        open.get(), volume.identity(open.get()), volume.open(open.get(), Volume.Mode.READ)));
             }
         } catch (IOException | UncheckedIOException failure) {
             throw halt(failure);
         }
     }
 
-    private static boolean isInPlace(Segment segment) throws IOException {
-        try {
-            return Objects.equals(key(segment.file()), segment.key());
-        } catch (NoSuchFileException rolledOver) {
-            return false;
-        }
+    private boolean isInPlace(Segment segment) throws IOException {
+        return volume.identity(segment.file()).equals(segment.key());
     }
 
-    private static @Nullable Object key(Path file) throws IOException {
-        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    /** Ratis opens files by path, so it gets no more input once the path leads to another volume. False also halts the member. */
+    boolean isDirectoryInPlace() {
+        try {
+            // The directory exists, so this only makes the pinned volume check it.
+            volume.createDirectory(directory.root());
+            return true;
+        } catch (IOException replaced) {
+            runtime.halt(
+                    "cannot use the Ratis log: " + replaced.getMessage() + ". Check the disk, then restart the member",
+                    replaced);
+            return false;
+        }
     }
 
     private synchronized void sync() {
@@ -93,10 +90,10 @@ final class DirectorySync implements AutoCloseable {
             throw new ComponentException("an earlier sync of " + directory.current() + " failed");
         }
         try {
-            disk.sync(directory.current());
+            volume.syncDirectory(directory.current());
             if (!parentsSynced) {
-                disk.sync(directory.group());
-                disk.sync(directory.root());
+                volume.syncDirectory(directory.group());
+                volume.syncDirectory(directory.root());
                 parentsSynced = true;
             }
         } catch (ClosedByInterruptException interrupted) {

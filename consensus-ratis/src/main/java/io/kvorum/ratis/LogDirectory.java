@@ -2,20 +2,19 @@ package io.kvorum.ratis;
 
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.consensus.AppliedState;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,11 +42,13 @@ final class LogDirectory {
     private static final String OPEN = "log_inprogress_";
     private static final String CLOSED = "log_";
 
+    private final Volume volume;
     private final Path root;
     private final Path group;
     private final Path current;
 
-    LogDirectory(Path root, UUID group) {
+    LogDirectory(Volume volume, Path root, UUID group) {
+        this.volume = volume;
         this.root = root;
         this.group = root.resolve(group.toString());
         this.current = this.group.resolve("current");
@@ -85,7 +86,7 @@ final class LogDirectory {
             return;
         }
         Path segment = open.get();
-        try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+        try (VolumeFile file = volume.open(segment, Volume.Mode.WRITE)) {
             Optional<OpenSegment.Defect> found = new OpenSegment(Files.readAllBytes(segment), start(segment)).defect();
             if (found.isPresent()) {
                 OpenSegment.Defect defect = found.get();
@@ -99,9 +100,9 @@ final class LogDirectory {
                         segment,
                         defect.offset(),
                         entry);
-                channel.truncate(defect.offset());
+                file.truncate(defect.offset());
             }
-            channel.force(true);
+            file.sync();
         } catch (IOException failure) {
             throw new ComponentException("cannot recover the Ratis log segment " + segment + ": " + failure, failure);
         }
@@ -223,8 +224,8 @@ final class LogDirectory {
         List<Path> segments = segments();
         try {
             for (int i = segments.size() - 1; i >= 0; i--) {
-                Files.delete(segments.get(i));
-                sync(current);
+                volume.delete(segments.get(i));
+                volume.syncDirectory(current);
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -280,27 +281,11 @@ final class LogDirectory {
     }
 
     /** Replaces the file atomically and durably. */
-    private static void write(Path file, byte[] content) {
-        Path next = file.resolveSibling(file.getFileName() + ".next");
+    private void write(Path file, byte[] content) {
         try {
-            try (FileChannel channel = FileChannel.open(
-                    next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(content);
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                channel.force(true);
-            }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-            sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+            Volumes.replace(volume, file, content);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
-        }
-    }
-
-    static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }

@@ -94,6 +94,10 @@ final class PeerRpc implements RaftServerRpc {
                 return;
             }
             try {
+                // A response can make Ratis store a new term.
+                if (!sync.isDirectoryInPlace()) {
+                    throw new IOException("the member is stopping");
+                }
                 response.complete(parser.parse(bytes.toByteBuffer()));
             } catch (IOException | RuntimeException unreadable) {
                 response.completeExceptionally(unreadable);

@@ -12,11 +12,13 @@ import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
+import io.kvorum.spi.volume.Volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Consensus implemented with Apache Ratis. */
 final class RatisConsensus implements Consensus {
@@ -25,12 +27,12 @@ final class RatisConsensus implements Consensus {
 
     private final RatisSettings settings;
     private final ConsensusContext context;
-    private final DirectorySync.Disk disk;
+    private final Supplier<Volume> volume;
     private volatile Optional<RatisMember> member = Optional.empty();
     private volatile boolean closed;
 
-    RatisConsensus(RatisSettings settings, ConsensusContext context, DirectorySync.Disk disk) {
-        this.disk = disk;
+    RatisConsensus(RatisSettings settings, ConsensusContext context, Supplier<Volume> volume) {
+        this.volume = volume;
         this.settings = settings;
         this.context = context;
     }
@@ -41,7 +43,7 @@ final class RatisConsensus implements Consensus {
             throw new IllegalStateException("consensus can be started only once");
         }
         AppliedState applied = machine.applied();
-        RatisMember started = new RatisMember(settings, context, disk, machine, applied);
+        RatisMember started = new RatisMember(settings, context, volume.get(), machine, applied);
         member = Optional.of(started);
         started.start(applied);
     }

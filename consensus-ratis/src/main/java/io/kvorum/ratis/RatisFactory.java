@@ -29,6 +29,6 @@ final class RatisFactory implements ConsensusFactory {
 
     @Override
     public Consensus create(Config config, ConsensusContext context) {
-        return new RatisConsensus(RatisSettings.of(config), context, LogDirectory::sync);
+        return new RatisConsensus(RatisSettings.of(config), context, context::volume);
     }
 }

@@ -17,6 +17,7 @@ import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -76,7 +77,7 @@ final class RatisMember {
     RatisMember(
             RatisSettings settings,
             ConsensusContext context,
-            DirectorySync.Disk disk,
+            Volume volume,
             ReplicatedStateMachine machine,
             AppliedState applied) {
         this.settings = settings;
@@ -85,13 +86,13 @@ final class RatisMember {
         this.self = context.memberId();
         UUID cluster = groupId(context.clusterId());
         this.group = RaftGroupId.valueOf(cluster);
-        this.directory = new LogDirectory(context.directory(), cluster);
+        this.directory = new LogDirectory(volume, context.directory(), cluster);
         this.promise = new FirstPromise(context);
-        this.sync = new DirectorySync(directory, disk, runtime);
+        this.sync = new DirectorySync(directory, volume, runtime);
         this.peers = context.peers();
         this.maintenance = runtime.lane("ratis-upkeep", 1_024);
         this.applyQueue = new ApplyQueue(runtime, machine, applied, settings.snapshotCount());
-        applyQueue.start(() -> {}, durable -> node.ifPresent(running -> running.release(durable)));
+        applyQueue.start(() -> {}, durable -> writableNode().ifPresent(running -> running.release(durable)));
         PeerChannel channel = peers.channel(PeerRequests.CHANNEL);
         FollowerProgress followers = new FollowerProgress();
         Duration timeout = settings.election().multipliedBy(2);
@@ -104,16 +105,16 @@ final class RatisMember {
                 this::confirmed);
         this.reads =
                 new ReadIndexRequests(self, channel, runtime.clock(), followers, timeout, replication::sendHeartbeats);
-        this.proposals =
-                new Proposals(self, group, machine, channel, runtime.lane("ratis-log", 2 * REQUESTS_MAX), () -> node);
+        this.proposals = new Proposals(
+                self, group, machine, channel, runtime.lane("ratis-log", 2 * REQUESTS_MAX), this::writableNode);
 
-        this.memberships =
-                new MembershipChanges(self, group, runtime, peers, maintenance, () -> node, timeout.multipliedBy(3));
+        this.memberships = new MembershipChanges(
+                self, group, runtime, peers, maintenance, this::writableNode, timeout.multipliedBy(3));
         channel.receive(new PeerRequests(
                 runtime.lane("ratis-requests", REQUESTS_MAX),
                 promise,
                 sync,
-                () -> node,
+                this::writableNode,
                 proposals,
                 reads,
                 new SnapshotReceiver(machine, runtime, this::install),
@@ -131,6 +132,11 @@ final class RatisMember {
 
     Optional<RatisNode> node() {
         return node;
+    }
+
+    /** For calls that may create, rename or delete files. */
+    private Optional<RatisNode> writableNode() {
+        return sync.isDirectoryInPlace() ? node : Optional.empty();
     }
 
     Proposals proposals() {
@@ -307,7 +313,7 @@ final class RatisMember {
 
     /** @param startingPoint called while Ratis is stopped, with the state after the last entry that it forwarded */
     private synchronized void restart(UnaryOperator<AppliedState> startingPoint) {
-        Optional<RatisNode> running = node;
+        Optional<RatisNode> running = writableNode();
         if (stopped || running.isEmpty()) {
             return;
         }
@@ -319,7 +325,7 @@ final class RatisMember {
     }
 
     CompletableFuture<Void> transfer(MemberId to) {
-        Optional<RatisNode> running = node.filter(RatisNode::isVotingLeader);
+        Optional<RatisNode> running = writableNode().filter(RatisNode::isVotingLeader);
         if (running.isEmpty()) {
             return CompletableFuture.failedFuture(ReadIndexRequests.noLeader(node.flatMap(RatisNode::leader)));
         }
@@ -411,7 +417,7 @@ final class RatisMember {
     }
 
     private void transferBeforeStop() {
-        Optional<RatisNode> leading = node.filter(RatisNode::isVotingLeader);
+        Optional<RatisNode> leading = writableNode().filter(RatisNode::isVotingLeader);
         if (leading.isEmpty()) {
             return;
         }

@@ -12,6 +12,8 @@ import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.peer.PeerTransportFactory;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.FixedConsensusContext;
 import io.kvorum.tck.FixedPeerContext;
@@ -36,7 +38,7 @@ final class ClusterMember {
     private final RatisSettings settings;
     private final CommonHistory history;
     private final Map<Bytes, List<ProposalFailure>> failures = new ConcurrentHashMap<>();
-    private DirectorySync.Disk disk = LogDirectory::sync;
+    private Volume volume = Volume.local();
     private int lives;
     private volatile boolean promised;
     private RecordingStateMachine.Kept kept = RecordingStateMachine.Kept.NOTHING;
@@ -68,19 +70,19 @@ final class ClusterMember {
                 settings,
                 new FixedConsensusContext(
                         runtime, id, 0xc1, bootstrap, directory, null, peers, promised, () -> promised = true),
-                disk);
+                () -> Volumes.pinned(volume, directory));
         consensus.start(machine);
         peers.start();
         alive = true;
     }
 
     /** Takes effect at the next start. */
-    void useDisk(DirectorySync.Disk replacement) {
-        disk = replacement;
+    void useVolume(Volume replacement) {
+        volume = replacement;
     }
 
     LogDirectory log() {
-        return new LogDirectory(life(), RatisMember.groupId(0xc1));
+        return new LogDirectory(Volume.local(), life(), RatisMember.groupId(0xc1));
     }
 
     private Path life() {

@@ -13,6 +13,8 @@ import io.kvorum.spi.peer.PeerReceiver;
 import io.kvorum.spi.peer.PeerState;
 import io.kvorum.spi.peer.PeerTarget;
 import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeDecorator;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.FixedPeerContext;
 import io.kvorum.tck.ThreadedRuntime;
@@ -39,6 +41,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member relies on a rename or a new file only after it has synced the directory. The test plays the second member. */
 final class DirectorySyncTest {
@@ -76,7 +80,12 @@ final class DirectorySyncTest {
 
     private void start(Duration election, boolean alone) {
         member = newMember(1, election);
-        member.useDisk(this::sync);
+        member.useVolume(new VolumeDecorator(Volume.local()) {
+            @Override
+            public void syncDirectory(Path folder) throws IOException {
+                sync(folder);
+            }
+        });
         closers.push(member::close);
         if (alone) {
             member.start(new Bootstrap.New(new Membership(List.of(member.member(false)), List.of())));
@@ -198,6 +207,31 @@ final class DirectorySyncTest {
         }
         assertThat(durableSegment).isNotEqualTo(first);
         assertThat(synced).as("syncs for 20 entries in segments of 4 KiB").hasSizeLessThanOrEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDirectoryThatHidesTheLogIsLeftUnchanged(boolean leads) throws IOException {
+        start(NEVER, leads);
+        Await.until(() -> member.leads() == leads, 90, "the member's role");
+        LogDirectory log = member.log();
+        // As with a mount, open files stay usable while their paths lead elsewhere.
+        Files.move(log.root(), directory.resolve("hidden"));
+        Files.createDirectories(log.current());
+        Path segment = Files.writeString(log.current().resolve("log_inprogress_0"), "other data");
+
+        if (leads) {
+            member.propose("x".repeat(3_000));
+            member.propose("y".repeat(3_000));
+        } else {
+            requestVote();
+        }
+        Await.until(() -> member.halted() != null, 90, "the halt");
+        member.close();
+
+        assertThat(log.current().toFile().list()).containsExactly("log_inprogress_0");
+        assertThat(segment).hasContent("other data");
+        assertThat(member.halted()).contains("cannot use the Ratis log", "replaced");
     }
 
     @Test

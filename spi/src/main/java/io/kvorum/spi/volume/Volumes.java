@@ -90,12 +90,17 @@ public final class Volumes {
     /** Creates or replaces a file atomically and durably. A crash may leave a sibling with the suffix {@code .draft}. */
     public static void replace(Volume volume, Path file, byte[] content) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
-        volume.delete(draft);
-        try (VolumeFile opened = volume.open(draft, Volume.Mode.CREATE_NEW)) {
+        write(volume, draft, content);
+        renameDurably(volume, draft, file);
+    }
+
+    /** Writes a new file in place of an existing one, and syncs its content but not its name. Not atomic. */
+    public static void write(Volume volume, Path file, byte[] content) throws IOException {
+        volume.delete(file);
+        try (VolumeFile opened = volume.open(file, Volume.Mode.CREATE_NEW)) {
             opened.write(ByteBuffer.wrap(content), 0);
             opened.sync();
         }
-        renameDurably(volume, draft, file);
     }
 
     /** Renames a file or directory whose content is already synced, and syncs the parents of both names. */

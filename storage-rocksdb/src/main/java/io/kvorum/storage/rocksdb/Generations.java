@@ -1,25 +1,15 @@
 package io.kvorum.storage.rocksdb;
 
 import io.kvorum.spi.storage.StorageCorruptionException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +26,13 @@ final class Generations {
 
     private static final Pattern CONTENT = Pattern.compile("gen-([1-9][0-9]{0,17})\n");
 
+    private final Volume volume;
     private final Path root;
     private long current;
     private long allocated;
 
-    Generations(Path root) {
+    Generations(Volume volume, Path root) {
+        this.volume = volume;
         this.root = root;
     }
 
@@ -92,10 +84,10 @@ final class Generations {
     }
 
     private List<Path> list() throws IOException {
-        try (Stream<Path> entries = Files.list(root)) {
-            return entries.filter(entry -> entry.getFileName().toString().startsWith(PREFIX))
-                    .toList();
-        }
+        return volume.list(root).stream()
+                .filter(name -> name.startsWith(PREFIX))
+                .map(root::resolve)
+                .toList();
     }
 
     /** Deletes all stores except the active one. */
@@ -105,7 +97,7 @@ final class Generations {
                 delete(other);
             }
         }
-        Files.deleteIfExists(root.resolve(CURRENT_NEXT));
+        volume.delete(root.resolve(CURRENT_NEXT));
     }
 
     /** Creates the directory for a new store, with a name that this instance has not allocated before. Thread-safe. */
@@ -113,7 +105,7 @@ final class Generations {
         allocated = Math.max(allocated, current) + 1;
         Path directory = directory(allocated);
         delete(directory);
-        createDirectory(directory);
+        volume.createDirectory(directory);
         return directory;
     }
 
@@ -124,13 +116,8 @@ final class Generations {
 
     /** Makes the prepared store in {@code directory} the active one. The switch is durable, and atomic across a crash. */
     synchronized void switchTo(Path directory) throws IOException {
-        sync(root);
-        Files.move(
-                root.resolve(CURRENT_NEXT),
-                root.resolve(CURRENT),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
-        sync(root);
+        volume.syncDirectory(root);
+        Volumes.renameDurably(volume, root.resolve(CURRENT_NEXT), root.resolve(CURRENT));
         current = Long.parseLong(directory.getFileName().toString().substring(PREFIX.length()));
         markUsed();
     }
@@ -140,7 +127,7 @@ final class Generations {
         Path mark = directory(current).resolve(USED);
         if (!Files.exists(mark)) {
             write(mark, "");
-            sync(directory(current));
+            volume.syncDirectory(directory(current));
         }
     }
 
@@ -148,64 +135,12 @@ final class Generations {
         return root.resolve(PREFIX + of);
     }
 
-    static void write(Path file, String content) throws IOException {
-        Files.deleteIfExists(file);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.US_ASCII));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
+    void write(Path file, String content) throws IOException {
+        Volumes.write(volume, file, content.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Syncs a directory's entries, if the platform supports that. */
-    static void sync(Path directory) throws IOException {
-        if (isPosix(directory)) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
-    }
-
-    /** Only the owner can access the directory, whatever the permissions of RocksDB's files are. */
-    static void createDirectory(Path directory) throws IOException {
-        FileAttribute<?>[] mode = isPosix(directory)
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))
-                }
-                : new FileAttribute<?>[0];
-        Files.createDirectories(directory, mode);
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
-    }
-
-    /** Deletes a directory and its files, if it exists. */
-    static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        List<Path> files = new ArrayList<>();
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                files.add(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof NoSuchFileException) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw failure;
-            }
-        });
-        for (Path file : files) {
-            Files.deleteIfExists(file);
-        }
-        Files.deleteIfExists(directory);
+    /** Deletes a store, if it exists. */
+    void delete(Path directory) throws IOException {
+        Volumes.deleteRecursively(volume, directory);
     }
 }

@@ -1,12 +1,14 @@
 package io.kvorum.storage.rocksdb;
 
-import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageFullException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFullException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -15,11 +17,15 @@ import org.rocksdb.Status;
 /** Records the storage's first failure, after which the storage is unusable (STO-9). Any thread. */
 final class Health {
     private final NodeRuntime runtime;
+    private final Volume volume;
+    private final Path directory;
     private final Metrics.Counter damages;
     private final AtomicReference<@Nullable StorageException> failure = new AtomicReference<>();
 
-    Health(NodeRuntime runtime) {
+    Health(NodeRuntime runtime, Volume volume, Path directory) {
         this.runtime = runtime;
+        this.volume = volume;
+        this.directory = directory;
         this.damages = runtime.metrics()
                 .counter("kvorum_storage_damages_total", "Damaged places that were found in the storage's files.");
     }
@@ -34,6 +40,25 @@ final class Health {
         }
     }
 
+    /** RocksDB opens and deletes files by path, so it must not write once the path leads to another volume. */
+    void requireDirectoryInPlace() {
+        if (!isDirectoryInPlace()) {
+            require();
+        }
+    }
+
+    /** False also records a failure. */
+    boolean isDirectoryInPlace() {
+        try {
+            // The directory exists, so this only makes the pinned volume check it.
+            volume.createDirectory(directory);
+            return true;
+        } catch (IOException replaced) {
+            fail(new StorageException("cannot use the RocksDB database: " + replaced.getMessage(), replaced));
+            return false;
+        }
+    }
+
     /** Records a failed RocksDB call, unless it only lacked disk space, and returns the exception to throw. */
     StorageException fail(String what, RocksDBException failed) {
         if (SpaceWait.isLackOfSpace(failed)) {
@@ -45,7 +70,7 @@ final class Health {
     /** Records a failed file operation, unless it only lacked disk space and may be retried, and returns the exception to throw. */
     StorageException fail(String what, IOException failed) {
         String message = what + ": " + failed;
-        return DiskSpace.reportsFull(failed)
+        return VolumeFullException.isReportedBy(failed)
                 ? new StorageFullException(message, failed)
                 : fail(new StorageException(message, failed));
     }

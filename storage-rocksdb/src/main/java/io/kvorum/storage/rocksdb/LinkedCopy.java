@@ -76,15 +76,8 @@ final class LinkedCopy extends StorageDecorator {
     }
 
     private static void delete(Path copy) {
-        try (Stream<Path> stores = Files.list(copy)) {
-            for (Path each : stores.toList()) {
-                if (Files.isDirectory(each)) {
-                    Generations.delete(each);
-                } else {
-                    Files.delete(each);
-                }
-            }
-            Files.delete(copy);
+        try {
+            Volumes.deleteRecursively(Volume.local(), copy);
         } catch (IOException left) {
             throw new ComponentException("cannot delete the temporary files in " + copy, left);
         }
@@ -93,9 +86,7 @@ final class LinkedCopy extends StorageDecorator {
     @Override
     public void close() {
         super.close();
-        if (Files.exists(copy)) {
-            delete(copy);
-        }
+        delete(copy);
     }
 
     private record CopyContext(StorageContext context, Path directory) implements StorageContext {

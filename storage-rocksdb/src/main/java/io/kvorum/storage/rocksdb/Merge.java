@@ -50,6 +50,7 @@ final class Merge implements Runnable {
         for (Column column : store.columns()) {
             try {
                 requireNotCancelled();
+                store.health().requireDirectoryInPlace();
                 store.database().compactRange(column.handle(), null, null, options);
             } catch (RocksDBException failed) {
                 requireNotCancelled();

@@ -1,6 +1,8 @@
 package io.kvorum.storage.rocksdb;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +49,7 @@ final class Natives {
             RocksDB.loadLibrary();
         } finally {
             try {
-                Generations.delete(directory);
+                Volumes.deleteRecursively(Volume.local(), directory);
             } catch (IOException inUse) {
                 // Windows does not delete a loaded library
                 LOG.debug("cannot delete {}", directory, inUse);

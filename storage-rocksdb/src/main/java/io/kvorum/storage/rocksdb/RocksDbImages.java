@@ -7,13 +7,11 @@ import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.function.Function;
 import org.rocksdb.Checkpoint;
@@ -28,7 +26,12 @@ import org.rocksdb.RocksDBException;
  * @param declared the keyspaces in use
  */
 record RocksDbImages(
-        RocksDbStorage storage, Generations generations, Health health, List<Keyspace> stored, List<Keyspace> declared)
+        RocksDbStorage storage,
+        Volume volume,
+        Generations generations,
+        Health health,
+        List<Keyspace> stored,
+        List<Keyspace> declared)
         implements StorageImages {
     /** Must change with the layout of {@link ImageFile}. */
     private static final int VERSION = 1;
@@ -52,11 +55,11 @@ record RocksDbImages(
             Path directory = generations.allocate();
             try {
                 // RocksDB requires that the directory does not exist yet
-                Files.delete(directory);
+                volume.delete(directory);
                 createCheckpoint(directory);
                 return new CheckpointImage(storage, ImageFile.in(directory), storage.openImage(directory, true));
             } catch (IOException | RocksDBException | RuntimeException failed) {
-                Generations.delete(directory);
+                generations.delete(directory);
                 throw failed;
             }
         } catch (IOException | RocksDBException failed) {
@@ -98,10 +101,10 @@ record RocksDbImages(
                 for (ImageFile file : files) {
                     receive(image, file, directory);
                 }
-                Generations.sync(directory);
+                volume.syncDirectory(directory);
                 return storage.openImage(directory, false);
             } catch (IOException | RocksDBException | RuntimeException failed) {
-                Generations.delete(directory);
+                generations.delete(directory);
                 throw failed;
             }
         } catch (IOException failed) {
@@ -111,26 +114,23 @@ record RocksDbImages(
         }
     }
 
-    private static void receive(InputStream image, ImageFile file, Path directory) throws IOException {
+    private void receive(InputStream image, ImageFile file, Path directory) throws IOException {
         Path path = directory.resolve(file.name());
         byte[] buffer = new byte[BUFFER_BYTES];
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            for (long written = 0; written < file.bytes(); ) {
-                ByteBuffer part = ImageFile.read(image, buffer, (int) Math.min(buffer.length, file.bytes() - written));
-                while (part.hasRemaining()) {
-                    written += channel.write(part);
-                }
-                if (written % SYNC_BYTES == 0) {
-                    channel.force(false);
+        try (VolumeOutputStream out = VolumeOutputStream.create(volume, path)) {
+            while (out.position() < file.bytes()) {
+                out.write(ImageFile.read(image, buffer, (int) Math.min(buffer.length, file.bytes() - out.position())));
+                if (out.position() % SYNC_BYTES == 0) {
+                    out.sync();
                 }
             }
-            channel.force(true);
+            out.sync();
         }
         if (file.isManifest()) {
             if (!ImageFile.of(path).equals(file)) {
                 throw ImageFile.damaged(file.name() + " does not match its checksum");
             }
-            Generations.write(directory.resolve("CURRENT"), file.name() + "\n");
+            generations.write(directory.resolve("CURRENT"), file.name() + "\n");
         }
     }
 

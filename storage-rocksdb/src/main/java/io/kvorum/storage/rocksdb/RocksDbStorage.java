@@ -1,6 +1,5 @@
 package io.kvorum.storage.rocksdb;
 
-import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
@@ -18,6 +17,8 @@ import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -47,6 +48,7 @@ final class RocksDbStorage implements StorageBackend {
     private static final long DEFRAGMENT_RESERVE_BYTES = 8L << 20;
 
     private final StorageContext context;
+    private final Volume volume;
     private final Generations generations;
     private final StoreMemory memory;
     private final Health health;
@@ -65,8 +67,11 @@ final class RocksDbStorage implements StorageBackend {
 
     private RocksDbStorage(StorageContext context, RocksDbSettings settings) throws IOException, RocksDBException {
         this.context = context;
-        this.generations = new Generations(context.directory());
-        this.health = new Health(context.runtime());
+        // Only an existing directory can be pinned.
+        Volumes.createDirectoryDurably(Volume.local(), context.directory());
+        this.volume = context.volume();
+        this.generations = new Generations(volume, context.directory());
+        this.health = new Health(context.runtime(), volume, context.directory());
         this.space = new SpaceWait(context.directory());
         this.memory = new StoreMemory(settings);
         this.flushLane = context.runtime().lane("storage-flush", 16);
@@ -91,7 +96,6 @@ final class RocksDbStorage implements StorageBackend {
     }
 
     private Store openCurrent() throws IOException, RocksDBException {
-        Generations.createDirectory(context.directory());
         Path present = generations.current();
         Store store;
         if (present == null) {
@@ -111,7 +115,7 @@ final class RocksDbStorage implements StorageBackend {
         try {
             return opened(Store.create(directory, memory, health, keyspaces));
         } catch (RocksDBException failed) {
-            Generations.delete(directory);
+            generations.delete(directory);
             throw failed;
         }
     }
@@ -261,7 +265,8 @@ final class RocksDbStorage implements StorageBackend {
 
     @Override
     public Optional<StorageImages> images() {
-        return Optional.of(new RocksDbImages(this, generations, health, current.keyspaces(), context.keyspaces()));
+        return Optional.of(
+                new RocksDbImages(this, volume, generations, health, current.keyspaces(), context.keyspaces()));
     }
 
     private static void fill(Store store, SortedRows rows) {
@@ -336,7 +341,7 @@ final class RocksDbStorage implements StorageBackend {
         synchronized (open) {
             if (open.remove(old)) {
                 try {
-                    Generations.delete(old.directory());
+                    generations.delete(old.directory());
                 } catch (IOException failed) {
                     throw health.fail(new StorageException("cannot delete " + old.directory() + ": " + failed, failed));
                 }
@@ -349,7 +354,7 @@ final class RocksDbStorage implements StorageBackend {
         // A compaction that fills the disk stalls the writer, so the worst case must fit: a copy of all files.
         long needed = stats().onDisk() + DEFRAGMENT_RESERVE_BYTES;
         Path directory = context.directory();
-        if (merge.get() == null && DiskSpace.usableBytes(directory) < needed) {
+        if (merge.get() == null && volume.usableBytes(directory) < needed) {
             return CompletableFuture.failedFuture(new StorageException(
                     "not enough disk space in " + directory + ": " + needed + " bytes are needed", null));
         }

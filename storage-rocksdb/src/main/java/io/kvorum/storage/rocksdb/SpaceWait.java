@@ -1,8 +1,8 @@
 package io.kvorum.storage.rocksdb;
 
-import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageFullException;
+import io.kvorum.spi.volume.VolumeFullException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +34,7 @@ final class SpaceWait {
         Status status = failed.getStatus();
         return status != null
                 && (status.getSubCode() == Status.SubCode.NoSpace
-                        || (status.getCode() == Status.Code.Incomplete && DiskSpace.reportsFull(failed)));
+                        || (status.getCode() == Status.Code.Incomplete && VolumeFullException.isReportedBy(failed)));
     }
 
     /** Runs {@code write} until it no longer throws {@link StorageFullException}, or the storage is closed. */

@@ -1,6 +1,5 @@
 package io.kvorum.storage.rocksdb;
 
-import io.kvorum.formats.DiskSpace;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.KeyRange;
@@ -10,6 +9,8 @@ import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageFullException;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.Volume;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +29,8 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An open RocksDB database in its own directory.
@@ -37,6 +40,7 @@ import org.rocksdb.WriteOptions;
  * finish closes the store.
  */
 final class Store {
+    private static final Logger LOG = LoggerFactory.getLogger(Store.class);
     private static final byte[] DEFAULT_FAMILY = RocksDB.DEFAULT_COLUMN_FAMILY;
 
     /** The number of rows that one native call looks up. */
@@ -199,6 +203,7 @@ final class Store {
         if (batch.size() == 0) {
             return;
         }
+        health.requireDirectoryInPlace();
         byte[] encoded = BatchEncoder.encode(batch, this::column);
         try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch(encoded)) {
             database.write(writeOptions, changes);
@@ -210,6 +215,7 @@ final class Store {
 
     /** Makes all applied batches durable; concurrent ones may or may not be included. Blocks on disk I/O. */
     void flush() {
+        health.requireDirectoryInPlace();
         requireSpaceForFlush();
         long before = unflushedBytes.get();
         try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
@@ -223,7 +229,7 @@ final class Store {
     /** A flush that fails makes RocksDB reject all writes, whereas one that is postponed lets them continue in memory. */
     void requireSpaceForFlush() {
         long needed = sizes.inMemory() + FLUSH_RESERVE_BYTES;
-        if (DiskSpace.usableBytes(directory) < needed) {
+        if (Volume.local().usableBytes(directory) < needed) {
             throw new StorageFullException(
                     "not enough disk space in " + directory + ": " + needed + " bytes are needed", null);
         }
@@ -338,6 +344,24 @@ final class Store {
         }
     }
 
+    /**
+     * Closing would destroy a store that is mounted over this one: RocksDB replaces its CURRENT file and deletes its table files. So the
+     * database is only stopped. It keeps its memory, and the lock on its path, until the process exits.
+     */
+    private boolean abandonIfHidden() {
+        if (health.isDirectoryInPlace() || Files.notExists(directory)) {
+            return false;
+        }
+        try {
+            database.disableFileDeletions();
+        } catch (RocksDBException readOnly) {
+            // A read-only store deletes nothing.
+        }
+        database.cancelAllBackgroundWork(true);
+        LOG.warn("another directory has replaced {}; restart the process to open it", directory);
+        return true;
+    }
+
     /** Waits for calls in progress, and frees all native memory, including cursors and snapshots. Returns false if already closed. */
     boolean close() {
         calls.writeLock().lock();
@@ -346,6 +370,9 @@ final class Store {
                 return false;
             }
             closed = true;
+            if (abandonIfHidden()) {
+                return true;
+            }
             users.forEach(StoreUser::free);
             users.clear();
             handles.forEach(ColumnFamilyHandle::close);

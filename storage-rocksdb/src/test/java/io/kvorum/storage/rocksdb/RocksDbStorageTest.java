@@ -25,10 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the contract leaves open: native memory, the lock, and looking at rows that nobody uses. */
 final class RocksDbStorageTest {
@@ -49,6 +52,30 @@ final class RocksDbStorageTest {
 
     private StorageBackend open() {
         return SampleStorage.open(runtime, home.resolve("store"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apply", "flush", "defragment", "image", "close"})
+    void aDirectoryThatHidesTheStoreIsLeftUnchanged(String operation) throws IOException {
+        Path other = home.resolve("store/gen-1");
+        try (StorageBackend storage = open()) {
+            SampleStorage.write(storage, 0, 100);
+            // As with a mount, open files stay usable while their paths lead elsewhere.
+            Files.move(home.resolve("store"), home.resolve("hidden"));
+            Files.writeString(Files.createDirectories(other).resolve("000002.sst"), "other data");
+
+            ThrowingCallable write = Map.<String, ThrowingCallable>of(
+                            "apply", () -> SampleStorage.write(storage, 100, 10_000),
+                            "flush", () -> SampleStorage.flush(storage),
+                            "defragment", () -> Await.result(storage.defragment()),
+                            "image", () -> storage.images().orElseThrow().open())
+                    .get(operation);
+            if (write != null) {
+                assertThatThrownBy(write).hasMessageContaining("replaced");
+            }
+        }
+        assertThat(home.resolve("store").toFile().list()).containsExactly("gen-1");
+        assertThat(other.toFile().list()).containsExactly("000002.sst");
     }
 
     @Test

@@ -78,7 +78,7 @@ public final class JournalFactory implements ConsensusFactory {
                 JournalSettings.of(config),
                 openers.apply(config),
                 JournalCaller.BLOCKING,
-                new PositionFile(context::directory),
+                new PositionFile(context::volume, context::directory),
                 context);
     }
 }

@@ -1,14 +1,13 @@
 package io.kvorum.journal;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +24,22 @@ final class PositionFile implements PositionStore {
     private static final int FORMAT = 1;
     private static final int BYTES = 32;
 
+    private final Supplier<Volume> volumes;
     private final Supplier<Path> directory;
-    private @Nullable RandomAccessFile file;
+    private @Nullable Volume volume;
+    private @Nullable VolumeFile file;
 
-    /** @param directory not called before the member starts, because the call creates the directory */
-    PositionFile(Supplier<Path> directory) {
+    /** The suppliers are not called before the member starts, because that creates the directory. */
+    PositionFile(Supplier<Volume> volumes, Supplier<Path> directory) {
+        this.volumes = volumes;
         this.directory = directory;
+    }
+
+    private Volume volume() {
+        if (volume == null) {
+            volume = volumes.get();
+        }
+        return volume;
     }
 
     private Path path() {
@@ -42,7 +51,7 @@ final class PositionFile implements PositionStore {
         Path path = path();
         byte[] content;
         try {
-            content = Files.exists(path) ? Files.readAllBytes(path) : new byte[0];
+            content = volume().exists(path) ? Volumes.read(volume(), path) : new byte[0];
         } catch (IOException failure) {
             throw new ComponentException("cannot read " + path + ": " + failure, failure);
         }
@@ -68,27 +77,16 @@ final class PositionFile implements PositionStore {
         out.putInt(checksum(out.array()));
         try {
             if (file == null) {
-                file = open(path());
+                file = volume().open(path(), Volume.Mode.CREATE);
+                volume().syncDirectory(directory.get());
             }
-            file.seek(0);
-            file.write(out.array());
+            file.write(out.flip(), 0);
             if (sync) {
-                file.getFD().sync();
+                file.sync();
             }
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot write " + path() + ": " + failure.getMessage(), failure);
         }
-    }
-
-    private RandomAccessFile open(Path path) throws IOException {
-        if (Files.notExists(path)
-                && path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            try (FileChannel parent = FileChannel.open(directory.get())) {
-                parent.force(true);
-            }
-        }
-        return new RandomAccessFile(path.toFile(), "rw");
     }
 
     private static int checksum(byte[] content) {
@@ -100,8 +98,8 @@ final class PositionFile implements PositionStore {
     @Override
     public void close() {
         if (file != null) {
-            try (RandomAccessFile open = file) {
-                open.getFD().sync();
+            try (VolumeFile open = file) {
+                open.sync();
             } catch (IOException failure) {
                 LOG.warn("cannot sync {}: {}", NAME, failure.toString());
             }

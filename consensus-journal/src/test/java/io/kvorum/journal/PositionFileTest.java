@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class PositionFileTest {
     @Test
     void theLastPositionIsReadAndEveryChangedByteIsDetected(@TempDir Path directory) throws IOException {
-        try (PositionFile writer = new PositionFile(() -> directory);
-                PositionFile reader = new PositionFile(() -> directory)) {
+        try (PositionFile writer = new PositionFile(Volume::local, () -> directory);
+                PositionFile reader = new PositionFile(Volume::local, () -> directory)) {
             assertThat(reader.load()).isEqualTo(Position.START);
             writer.save(new Position(1, 2, 3), true);
             writer.save(new Position(4, 2, -3), false);

@@ -289,6 +289,7 @@ final class ArchitectureTest {
                     "io.kvorum.cli..",
                     "io.kvorum.client.keys",
                     "io.kvorum.formats",
+                    "io.kvorum.spi.volume",
                     "io.kvorum.api.*pb");
 
     @ArchTest

@@ -2,6 +2,8 @@ package io.kvorum.tls;
 
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -9,8 +11,6 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -84,7 +84,7 @@ public final class SelfSignedCertificate {
         Path key = directory.resolve("key.pem");
         try {
             if (!isPem(certificate) || !isPem(key)) {
-                Files.createDirectories(directory, ownerOnly(directory, "rwx------"));
+                Volume.local().createDirectory(directory);
                 make(certificate, key, hosts, years, strength);
                 LogFields.at(LOG, Level.INFO)
                         .addKeyValue("path", certificate)
@@ -150,16 +150,6 @@ public final class SelfSignedCertificate {
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
             writer.writeObject(content);
         }
-        Files.deleteIfExists(file);
-        Files.createFile(file, ownerOnly(file, "rw-------"));
-        Files.writeString(file, text.toString());
-    }
-
-    private static FileAttribute<?>[] ownerOnly(Path path, String permissions) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
+        Volumes.replace(Volume.local(), file, text.toString().getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -1,11 +1,11 @@
 package io.kvorum.audit;
 
 import io.kvorum.formats.JsonLine;
-import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -60,8 +60,11 @@ final class AuditLog implements AutoCloseable {
      */
     static AuditLog open(Path path, NodeRuntime runtime) {
         try {
-            FileChannel file = PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            return new AuditLog(path, file, runtime);
+            if (!Volume.local().exists(path)) {
+                Volume.local().open(path, Volume.Mode.CREATE).close();
+            }
+            // Not a VolumeFile: the path may be a pipe, or a file that logrotate truncates.
+            return new AuditLog(path, FileChannel.open(path, StandardOpenOption.APPEND), runtime);
         } catch (IOException failure) {
             throw new ComponentException("cannot write the audit log " + path + " (--audit-log): " + failure, failure);
         }

@@ -1,11 +1,11 @@
 package io.kvorum.testing;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +27,11 @@ record ClusterDirectory(Path path, boolean temporary) {
 
     /** Deletes it if it is temporary. May be repeated. */
     void release() {
-        if (!temporary || !Files.exists(path)) {
+        if (!temporary) {
             return;
         }
-        try (Stream<Path> entries = Files.walk(path)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(entry);
-            }
+        try {
+            Volumes.deleteRecursively(Volume.local(), path);
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot delete " + path, failure);
         }

@@ -5,20 +5,19 @@ import io.kvorum.cli.NoProcess;
 import io.kvorum.cli.Output;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeOutputStream;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.etcdfile.EtcdFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Runs common commands once, so that the JVM can cache the classes they load and later starts are fast. The commands use temporary files
@@ -44,11 +43,7 @@ public final class Rehearsal {
             writeSnapshot(directory.resolve("file"));
             COMMANDS.forEach(command -> run(command, directory));
         } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            Volumes.deleteRecursively(Volume.local(), directory);
         }
         System.exit(0);
     }
@@ -69,15 +64,13 @@ public final class Rehearsal {
     private static void writeSnapshot(Path file) throws IOException {
         List<Bucket> empty = List.of(new Bucket("key", NoRows::new), new Bucket("meta", NoRows::new));
         try (EtcdFile image = new EtcdFile(empty);
-                FileChannel target = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                VolumeOutputStream target = VolumeOutputStream.create(Volume.local(), file)) {
             boolean isMeasured = false;
             while (!isMeasured) {
                 isMeasured = !image.measure(1);
             }
             for (ByteBuffer pages = image.next(); pages != null; pages = image.next()) {
-                while (pages.hasRemaining()) {
-                    target.write(pages);
-                }
+                target.write(pages);
             }
         }
     }

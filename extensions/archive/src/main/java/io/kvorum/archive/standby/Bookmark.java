@@ -1,14 +1,12 @@
 package io.kvorum.archive.standby;
 
-import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.export.ExportPosition;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,10 +21,10 @@ record Bookmark(String timeline, ExportPosition position) {
     private static final Pattern LINE = Pattern.compile("1 (\\S+) (\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,18})\n");
 
     /** Empty if the file is missing or unusable. The standby then starts from a base snapshot. */
-    static Optional<Bookmark> read(Path directory) throws IOException {
+    static Optional<Bookmark> read(Volume volume, Path directory) throws IOException {
         Matcher line;
         try {
-            line = LINE.matcher(Files.readString(directory.resolve(FILE), StandardCharsets.ISO_8859_1));
+            line = LINE.matcher(new String(Volumes.read(volume, directory.resolve(FILE)), StandardCharsets.ISO_8859_1));
         } catch (NoSuchFileException missing) {
             return Optional.empty();
         }
@@ -41,16 +39,9 @@ record Bookmark(String timeline, ExportPosition position) {
         return Long.parseLong(line.group(group));
     }
 
-    /** The directory is not synced, because the previous bookmark remains valid. */
-    void write(Path directory) throws IOException {
+    void write(Volume volume, Path directory) throws IOException {
         String line = "1 " + timeline + " " + position.index() + " " + position.term() + " " + position.revision() + " "
                 + position.wallMilliseconds() + "\n";
-        Path draft = directory.resolve(FILE + ".draft");
-        Files.deleteIfExists(draft);
-        try (FileChannel file = PrivateFiles.create(draft)) {
-            PrivateFiles.writeFully(file, StandardCharsets.US_ASCII.encode(line));
-            file.force(false);
-        }
-        Files.move(draft, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        Volumes.replace(volume, directory.resolve(FILE), line.getBytes(StandardCharsets.US_ASCII));
     }
 }

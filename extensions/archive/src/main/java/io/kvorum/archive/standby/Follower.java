@@ -13,6 +13,7 @@ import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class Follower implements AutoCloseable {
 
     private final Archive archive;
     private final BlockingMachine machine;
+    private final Volume volume;
     private final Path directory;
     private final Clock clock;
     private @Nullable Source source;
@@ -47,9 +49,10 @@ final class Follower implements AutoCloseable {
     private long savedIndex;
     private Catalogue catalogue = Catalogue.EMPTY;
 
-    Follower(Archive archive, BlockingMachine machine, Path directory, Clock clock) {
+    Follower(Archive archive, BlockingMachine machine, Volume volume, Path directory, Clock clock) {
         this.archive = archive;
         this.machine = machine;
+        this.volume = volume;
         this.directory = directory;
         this.clock = clock;
         this.savedNanoseconds = clock.nanoseconds();
@@ -98,7 +101,7 @@ final class Follower implements AutoCloseable {
     }
 
     private Optional<Bookmark> usableBookmark() throws IOException {
-        return Bookmark.read(directory)
+        return Bookmark.read(volume, directory)
                 .filter(saved -> saved.position().index() <= machine.applied().index());
     }
 
@@ -141,7 +144,7 @@ final class Follower implements AutoCloseable {
     }
 
     private void save(Timeline timeline, ExportPosition position) throws IOException {
-        new Bookmark(timeline.id(), position).write(directory);
+        new Bookmark(timeline.id(), position).write(volume, directory);
         savedIndex = position.index();
         savedNanoseconds = clock.nanoseconds();
         unsavedBytes = 0;

@@ -94,7 +94,7 @@ final class Standby implements Consensus {
     public void start(ReplicatedStateMachine started) {
         BlockingMachine blocking = new BlockingMachine(started, runtime);
         machine = blocking;
-        Follower follower = new Follower(archive, blocking, context.directory(), runtime.clock());
+        Follower follower = new Follower(archive, blocking, context.volume(), context.directory(), runtime.clock());
         runtime.schedule(lane, Duration.ZERO, () -> poll(follower, blocking));
     }
 

@@ -1,22 +1,21 @@
 package io.kvorum.archive.store;
 
-import io.kvorum.formats.PrivateFiles;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeOutputStream;
+import io.kvorum.spi.volume.Volumes;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +33,7 @@ final class DirectoryStore implements ObjectStore {
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
     private static final int BUFFER_BYTES = 64 << 10;
 
+    private final Volume volume = Volume.local();
     private final Path root;
 
     DirectoryStore(Path root) {
@@ -80,18 +80,18 @@ final class DirectoryStore implements ObjectStore {
         deleteAbandoned(incoming);
         Path part = Files.createTempFile(incoming, null, null); // Mode 0600
         try {
-            try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES);
+            try (VolumeFile file = volume.open(part, Volume.Mode.WRITE)) {
+                OutputStream out = new BufferedOutputStream(new VolumeOutputStream(file, 0), BUFFER_BYTES);
                 content.writeTo(out);
                 out.flush();
-                file.force(true);
+                file.sync();
             }
             Path target = root.resolve(name);
             Path directory = Objects.requireNonNull(target.getParent());
             requireExists(anchor);
             createDirectory(directory);
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-            sync(directory);
+            volume.rename(part, target);
+            volume.syncDirectory(directory);
             requireExists(anchor);
         } finally {
             Files.deleteIfExists(part);
@@ -108,26 +108,10 @@ final class DirectoryStore implements ObjectStore {
         }
     }
 
-    private static void createDirectory(Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (parent == null || Files.isDirectory(directory)) {
-            return;
+    private void createDirectory(Path directory) throws IOException {
+        if (!volume.isDirectory(directory)) {
+            Volumes.createDirectoryDurably(volume, directory);
         }
-        createDirectory(parent);
-        PrivateFiles.createDirectory(directory);
-        sync(parent);
-    }
-
-    private static void sync(Path directory) throws IOException {
-        if (isPosix(directory)) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.kvorum.cli.extract;
 
 import io.kvorum.api.mvccpb.KeyValue;
-import io.kvorum.formats.PrivateFiles;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeOutputStream;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public record KeyFile(Path path) {
 
     /** Creates the file, which must not exist. */
     public Writer create() throws IOException {
-        return new Writer(new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.create(path))));
+        return new Writer(new BufferedOutputStream(VolumeOutputStream.create(Volume.local(), path)));
     }
 
     public Reader open() throws IOException {

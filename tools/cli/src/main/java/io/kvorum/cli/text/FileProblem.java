@@ -1,5 +1,6 @@
 package io.kvorum.cli.text;
 
+import io.kvorum.spi.volume.VolumeFullException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +16,9 @@ public final class FileProblem {
 
     /** The operating system's error message. */
     public static String reason(IOException problem) {
+        if (problem instanceof VolumeFullException && problem.getCause() instanceof IOException cause) {
+            return reason(cause);
+        }
         if (problem instanceof NoSuchFileException) {
             return "no such file or directory";
         }

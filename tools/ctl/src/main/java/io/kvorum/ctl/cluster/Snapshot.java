@@ -14,16 +14,14 @@ import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.ConnectionFlags;
 import io.kvorum.ctl.session.Session;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeOutputStream;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 
 /** Saves a snapshot of a server's data to a file (T320–T327). */
 public final class Snapshot implements Action {
@@ -71,14 +69,12 @@ public final class Snapshot implements Action {
     /** Writes a temporary file and renames it, so that the target is never incomplete. Returns the server's version. */
     private static String save(Server server, long timeout, String name, Invocation invocation) {
         Path part = invocation.file(name + ".part");
-        FileAttribute<?> ownersOnly =
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
         boolean isOpen = false;
-        boolean isSaved = false;
         try {
             Files.deleteIfExists(part);
-            try (FileChannel file = FileChannel.open(
-                            part, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), ownersOnly);
+            String version;
+            try (VolumeOutputStream file = VolumeOutputStream.create(Volume.local(), part);
                     Progress progress = new Progress(invocation)) {
                 isOpen = true;
                 invocation.process().onInterrupt(() -> {
@@ -86,16 +82,11 @@ public final class Snapshot implements Action {
                     remove(part);
                     return INTERRUPTED;
                 });
-                String version = receive(server, timeout, file, progress);
-                file.force(true);
-                Files.move(
-                        part,
-                        invocation.file(name),
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING);
-                isSaved = true;
-                return version;
+                version = receive(server, timeout, file, progress);
+                file.sync();
             }
+            install(part, invocation.file(name));
+            return version;
         } catch (IOException problem) {
             String reason = FileProblem.reason(problem);
             throw failure(
@@ -103,13 +94,23 @@ public final class Snapshot implements Action {
                             ? "could not save the snapshot as " + name + ": " + reason
                             : "could not open " + name + ".part (open " + name + ".part: " + reason + ")");
         } finally {
-            if (!isSaved) {
-                remove(part);
+            remove(part);
+        }
+    }
+
+    private static void install(Path part, Path target) throws IOException {
+        try {
+            Volumes.renameDurably(Volume.local(), part, target);
+        } catch (AccessDeniedException denied) {
+            // A write-only directory permits the rename, but cannot be opened for the sync.
+            if (!Files.notExists(part)) {
+                throw denied;
             }
         }
     }
 
-    private static String receive(Server server, long timeout, FileChannel file, Progress progress) throws IOException {
+    private static String receive(Server server, long timeout, VolumeOutputStream file, Progress progress)
+            throws IOException {
         String version = "";
         try (Answers<SnapshotResponse> pieces = server.stream(
                 "etcdserverpb.Maintenance/Snapshot",
@@ -119,17 +120,13 @@ public final class Snapshot implements Action {
             SnapshotResponse piece = pieces.next();
             while (piece != null) {
                 version = piece.getVersion().isEmpty() ? version : piece.getVersion();
-                for (java.nio.ByteBuffer bytes : piece.getBlob().asReadOnlyByteBufferList()) {
-                    while (bytes.hasRemaining()) {
-                        file.write(bytes);
-                    }
-                }
+                file.write(piece.getBlob().asReadOnlyByteBuffer());
                 progress.show(file.position(), file.position() + piece.getRemainingBytes());
                 piece = pieces.next();
             }
         }
-        if (file.size() % PAGE != HASH_BYTES) {
-            throw failure("sha256 checksum not found [bytes: " + file.size() + "]");
+        if (file.position() % PAGE != HASH_BYTES) {
+            throw failure("sha256 checksum not found [bytes: " + file.position() + "]");
         }
         return version;
     }

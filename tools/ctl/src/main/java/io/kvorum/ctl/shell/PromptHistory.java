@@ -1,10 +1,10 @@
 package io.kvorum.ctl.shell;
 
 import io.kvorum.cli.Invocation;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import org.jline.reader.impl.history.DefaultHistory;
@@ -24,17 +24,15 @@ final class PromptHistory extends DefaultHistory {
         if (state.isEmpty() && home.isEmpty()) {
             return null;
         }
-        Path file = (state.isEmpty() ? Path.of(home, ".local", "state") : Path.of(state)).resolve("kvorumctl/history");
+        Path directory = (state.isEmpty() ? Path.of(home, ".local", "state") : Path.of(state)).resolve("kvorumctl");
+        Path file = directory.resolve("history");
         try {
             if (!Files.exists(file)) {
-                Files.createDirectories(
-                        file.getParent(),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-                Files.createFile(
-                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Volume.local().createDirectory(directory);
+                Volume.local().open(file, Volume.Mode.CREATE).close();
             }
             return file;
-        } catch (IOException | UnsupportedOperationException cannotCreate) {
+        } catch (IOException cannotCreate) {
             return null;
         }
     }

@@ -12,17 +12,16 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
-import io.kvorum.formats.PrivateFiles;
 import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.utl.command.RestoreDestination;
 import io.kvorum.utl.member.NewHistory;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -77,11 +76,8 @@ final class ArchiveRestore {
             state.storage().apply(batch);
         }));
         Path receipt = invocation.file(destination.directory()).resolve(RestoreReceipt.FILE);
-        try (FileChannel file = PrivateFiles.create(receipt)) {
-            PrivateFiles.writeFully(
-                    file, ByteBuffer.wrap(RestoreReceipt.encode(point.timeline().timeline(), archive.location())));
-            file.force(true);
-        }
+        Volumes.replace(
+                Volume.local(), receipt, RestoreReceipt.encode(point.timeline().timeline(), archive.location()));
         report.add("created " + destination.directory() + " for member " + member.memberId() + " of cluster "
                 + Long.toHexString(member.clusterId()));
         if (archive.catalogue().timelines().stream()
@@ -106,12 +102,14 @@ final class ArchiveRestore {
             throw new ComponentException(file + " already exists; choose a new file");
         }
         RestorePoint point = RestorePoint.of(archive, false);
-        try (Workspace workspace = Workspace.in(Objects.requireNonNull(file.getParent()))) {
+        Path parent = Objects.requireNonNull(file.getParent());
+        try (Workspace workspace = Workspace.in(parent)) {
             workspace.run(state -> {
                 replay(point, state);
                 SnapshotExport.write(state, bump, workspace.output(), invocation);
             });
-            Files.move(workspace.output(), file);
+            Files.move(workspace.output(), file); // Unlike a rename, it never replaces a file.
+            Volume.local().syncDirectory(parent);
         }
         report.add("created " + line.text(SNAPSHOT_FILE));
     }

@@ -3,8 +3,9 @@ package io.kvorum.utl.archive;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.help.Versions;
 import io.kvorum.cli.process.Progress;
-import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeOutputStream;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.EtcdBuckets;
 import io.kvorum.state.backup.FrozenState;
@@ -13,7 +14,6 @@ import io.kvorum.state.snapshot.SnapshotFormat;
 import io.kvorum.utl.member.NewHistory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 
@@ -24,7 +24,7 @@ final class SnapshotExport {
     static void write(ReplicatedState state, long bump, Path file, Invocation invocation) throws IOException {
         FrozenState frozen = state.freeze();
         try (StorageSnapshot rows = frozen.rows();
-                FileChannel channel = PrivateFiles.create(file);
+                VolumeOutputStream out = VolumeOutputStream.create(Volume.local(), file);
                 Progress progress = new Progress(invocation)) {
             FrozenState bumped = new FrozenState(
                     rows,
@@ -41,12 +41,12 @@ final class SnapshotExport {
                 }
                 for (ByteBuffer pages = image.next(); pages != null; pages = image.next()) {
                     digest.update(pages.duplicate());
-                    PrivateFiles.writeFully(channel, pages);
-                    progress.show(channel.position(), image.bytes());
+                    out.write(pages);
+                    progress.show(out.position(), image.bytes());
                 }
             }
-            PrivateFiles.writeFully(channel, ByteBuffer.wrap(digest.digest()));
-            channel.force(true);
+            out.write(digest.digest());
+            out.sync();
         }
     }
 }

@@ -2,12 +2,14 @@ package io.kvorum.utl.migrate;
 
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.cli.help.Versions;
-import io.kvorum.formats.PrivateFiles;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeOutputStream;
+import io.kvorum.spi.volume.Volumes;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.EtcdBuckets;
 import io.kvorum.state.backup.FrozenState;
@@ -17,7 +19,6 @@ import io.kvorum.state.etcdfile.EtcdFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -51,8 +52,8 @@ final class EtcdTarget {
 
     /** @param self the member that owns the directory */
     void write(ReplicatedState state, long clusterId, MemberId self) throws IOException {
-        PrivateFiles.createDirectory(member.resolve("snap"));
-        PrivateFiles.createDirectory(member.resolve("wal"));
+        Volumes.createDirectoryDurably(Volume.local(), member.resolve("snap"));
+        Volumes.createDirectoryDurably(Volume.local(), member.resolve("wal"));
         writeDatabase(state);
         // Each member is one entry of the log.
         long index = members.size();
@@ -77,15 +78,16 @@ final class EtcdTarget {
                 .map(EtcdTarget::withoutVersionKeys)
                 .toList();
         try (EtcdFile file = new EtcdFile(buckets);
-                FileChannel channel = PrivateFiles.create(member.resolve("snap").resolve("db"))) {
+                VolumeOutputStream out = VolumeOutputStream.create(
+                        Volume.local(), member.resolve("snap").resolve("db"))) {
             boolean isMeasured = false;
             while (!isMeasured) {
                 isMeasured = !file.measure(ROWS_AT_ONCE);
             }
             for (ByteBuffer page = file.next(); page != null; page = file.next()) {
-                PrivateFiles.writeFully(channel, page);
+                out.write(page);
             }
-            channel.force(true);
+            out.sync();
         } finally {
             frozen.rows().close();
         }
@@ -137,7 +139,8 @@ final class EtcdTarget {
         CRC32C checksum = new CRC32C();
         checksum.update(snapshot);
         String name = String.format(Locale.ROOT, "%016x-%016x.snap", TERM, index);
-        write(
+        Volumes.replace(
+                Volume.local(),
                 member.resolve("snap").resolve(name),
                 new Fields.Builder()
                         .number(1, checksum.getValue())
@@ -174,7 +177,7 @@ final class EtcdTarget {
                                 .bytes(3, confState)
                                 .build());
         Path file = member.resolve("wal").resolve("0000000000000000-0000000000000000.wal");
-        write(file, log.build());
+        Volumes.replace(Volume.local(), file, log.build());
         try (RandomAccessFile space = new RandomAccessFile(file.toFile(), "rw")) {
             space.setLength(LOG_FILE_BYTES); // Sparse; etcd allocates the disk space when it starts.
         }
@@ -193,12 +196,5 @@ final class EtcdTarget {
                 .number(3, index)
                 .bytes(4, change)
                 .build();
-    }
-
-    private static void write(Path file, byte[] content) throws IOException {
-        try (FileChannel channel = PrivateFiles.create(file)) {
-            PrivateFiles.writeFully(channel, ByteBuffer.wrap(content));
-            channel.force(true);
-        }
     }
 }

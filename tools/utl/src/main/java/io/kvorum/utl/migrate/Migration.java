@@ -15,6 +15,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.utl.member.AllRows;
@@ -163,7 +164,7 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog) {
      */
     public Result toEtcd(Path target, String name, List<String> peerUrls) throws IOException {
         try (Source source = Sources.openWithUncommitted(place);
-                NewDirectory made = new NewDirectory(target)) {
+                NewDirectory made = new NewDirectory(Volume.local(), target)) {
             ReplicatedState state = source.state();
             StoppedMember member = memberOf(source);
             requireLog(source.isLogBehind());

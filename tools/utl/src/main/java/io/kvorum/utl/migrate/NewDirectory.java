@@ -1,14 +1,11 @@
 package io.kvorum.utl.migrate;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A directory that is written under a temporary name and renamed when it is complete. An incomplete one is deleted, even if SIGINT or
@@ -17,30 +14,24 @@ import java.util.stream.Stream;
 final class NewDirectory implements AutoCloseable {
     private static final int ATTEMPTS = 10;
 
+    private final Volume volume;
     private final Path target;
     private final Path part;
     private final Thread hook = new Thread(this::remove, "kvorumutl-remove");
 
     /** @throws ComponentException if the target exists and is not an empty directory */
-    NewDirectory(Path target) throws IOException {
+    NewDirectory(Volume volume, Path target) throws IOException {
+        this.volume = volume;
         this.target = target.toAbsolutePath().normalize();
         // Any existing directory with this name is deleted as a leftover, so the name must not collide with a user's.
         this.part = this.target.resolveSibling(this.target.getFileName() + ".kvorumutl-unfinished");
-        if (Files.exists(target) && !isEmptyDirectory(target)) {
+        if (volume.exists(target)
+                && !(volume.isDirectory(target) && volume.list(target).isEmpty())) {
             throw new ComponentException(target + " is not empty; choose a new directory");
         }
         remove();
-        Files.createDirectories(part);
+        Volumes.createDirectoryDurably(volume, part);
         Runtime.getRuntime().addShutdownHook(hook);
-    }
-
-    private static boolean isEmptyDirectory(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return false;
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.findAny().isEmpty();
-        }
     }
 
     /** The temporary directory to write to. */
@@ -48,10 +39,10 @@ final class NewDirectory implements AutoCloseable {
         return part;
     }
 
-    /** Renames the completed directory to the target. */
+    /** Renames the completed directory to the target, durably. Its content must already be durable. */
     void finish() throws IOException {
-        Files.deleteIfExists(target);
-        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        volume.delete(target);
+        Volumes.renameDurably(volume, part, target);
     }
 
     /** Retries, so that files that are written concurrently are deleted too. */
@@ -62,14 +53,8 @@ final class NewDirectory implements AutoCloseable {
     }
 
     private boolean tryRemove() {
-        if (!Files.exists(part)) {
-            return true;
-        }
-        try (Stream<Path> all = Files.walk(part)) {
-            List<Path> innerFirst = all.sorted(Comparator.reverseOrder()).toList();
-            for (Path each : innerFirst) {
-                Files.deleteIfExists(each);
-            }
+        try {
+            Volumes.deleteRecursively(volume, part);
             return true;
         } catch (IOException | UncheckedIOException changed) {
             return false;

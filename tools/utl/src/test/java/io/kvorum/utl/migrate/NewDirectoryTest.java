@@ -2,9 +2,14 @@ package io.kvorum.utl.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
+import io.kvorum.tck.sim.disk.CrashLoss;
+import io.kvorum.tck.sim.disk.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,11 +19,25 @@ final class NewDirectoryTest {
         Path kept = Files.writeString(
                 Files.createDirectory(home.resolve("data.part")).resolve("file"), "kept");
 
-        try (NewDirectory directory = new NewDirectory(home.resolve("data"))) {
+        try (NewDirectory directory = new NewDirectory(Volume.local(), home.resolve("data"))) {
             directory.finish();
         }
 
         assertThat(kept).hasContent("kept");
         assertThat(home.resolve("data")).isEmptyDirectory();
+    }
+
+    @Test
+    void aFinishedDirectorySurvivesAPowerFailure() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(new Random(1));
+        Path target = Path.of("/new/parent/data");
+        try (NewDirectory directory = new NewDirectory(disk.volume(), target)) {
+            Volumes.replace(disk.volume(), directory.path().resolve("file"), new byte[] {7});
+            directory.finish();
+        }
+
+        disk.crash(CrashLoss.ALL_UNSYNCED);
+
+        assertThat(Volumes.read(disk.volume(), target.resolve("file"))).containsExactly(7);
     }
 }

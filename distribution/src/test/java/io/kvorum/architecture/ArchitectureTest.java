@@ -5,7 +5,9 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -17,11 +19,17 @@ import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.runtime.Metrics;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 
 /** The arrows of the design: who may know whom. */
 @AnalyzeClasses(packages = "io.kvorum", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -377,6 +385,28 @@ final class ArchitectureTest {
             .should(new StandAmongFewTypes(30))
             .because("what is package-private is seen by the whole package: in a larger one nothing is private any"
                     + " more, and its name does not say what is in it");
+
+    /** Reads the sources, because the optional plug-ins are not on this class path. */
+    @ArchTest
+    static void onlyTheVolumeSyncsRenamesAtomicallyAndSetsPermissions(JavaClasses unused) throws IOException {
+        Pattern direct = Pattern.compile(
+                "(?s)\\.force\\([^)]|MappedByteBuffer.*\\bforce\\b|getFD\\(|OpenOption\\.D?SYNC|\"rw[sd]\""
+                        + "|ATOMIC_MOVE|\\.renameTo\\(|PosixFilePermission");
+        List<String> users = new ArrayList<>();
+        for (Path file : SourceTree.files(Path.of(".."))) {
+            String path = file.toString().replace('\\', '/');
+            if (path.contains("/src/main/java/")
+                    && !path.contains("/spi/volume/")
+                    && direct.matcher(Files.readString(file)).find()) {
+                users.add(file.getFileName().toString());
+            }
+        }
+        assertThat(users)
+                .as("files that bypass io.kvorum.spi.volume")
+                .containsExactlyInAnyOrder(
+                        "ChronicleAppender.java", // restricts the files that Chronicle Queue creates
+                        "FileMode.java"); // only reads permissions
+    }
 
     private static ArchRule noCycles(String packages) {
         return SlicesRuleDefinition.slices().matching(packages).should().beFreeOfCycles();

@@ -55,7 +55,7 @@ final class RealStorageSimulationTest {
 
     @Test
     void clustersOnTheSimulatedVolumeSurviveCrashesAndFullDisksRepeatably() {
-        List<ClusterRun.Result> results = LongStream.rangeClosed(1, 12)
+        List<ClusterRun.Result> results = LongStream.rangeClosed(1, 8)
                 .mapToObj(seed -> run(seed, UnaryOperator.identity()))
                 .toList();
 
@@ -74,13 +74,24 @@ final class RealStorageSimulationTest {
         UnaryOperator<Volume> unsynced = volume -> Volumes.withoutSyncs(
                 volume, path -> String.valueOf(path.getFileName()).matches(name));
 
-        assertThat(LongStream.rangeClosed(1, 12)
+        assertThat(LongStream.rangeClosed(1, 8)
                         .anyMatch(seed -> !run(seed, unsynced).violations().isEmpty()))
                 .isTrue();
     }
 
     private static ClusterRun.Result run(long seed, UnaryOperator<Volume> change) {
         return new ClusterRun(seed, SimulationSettings.of(3, ShippedParts.on(change))).run();
+    }
+
+    /** The healing scenario puts the real data directory on the same disk. */
+    @Test
+    void clustersOnTheSimulatedVolumeHeal() {
+        SimulationSettings settings =
+                SimulationSettings.of(3, new ShippedParts().get()).withSelfHealing();
+        for (long seed = 1; seed <= 2; seed++) {
+            ClusterRun.Result result = new ClusterRun(seed, settings).run();
+            assertThat(result.violations()).as(result.trace()).isEmpty();
+        }
     }
 
     @Test

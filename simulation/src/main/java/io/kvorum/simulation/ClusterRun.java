@@ -324,6 +324,10 @@ public final class ClusterRun {
             Judgement judgement = new Judgement(simulation, fleet.nodes(), population.users(), recorder, violations);
             judgement.requireProgress();
             judgement.requireProgressDespiteDiskTrouble(coverage);
+            // Makes up for the checks of votes and logs, which need Raft's formats.
+            if (!shared.keepEntries() && !settings.parts().stream().allMatch(Parts::raftFormats)) {
+                judgement.requireIntersectingQuorums(network, trace);
+            }
             judgement.requireEveryVoterCanLead();
             judgement.requireEqualStates();
             judgement.requireRights();

@@ -16,11 +16,14 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.tck.sim.Simulation;
+import io.kvorum.tck.sim.network.SimulatedNetwork;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** What must hold of the members themselves when everything is healed and quiet. */
 final class Judgement {
@@ -31,6 +34,9 @@ final class Judgement {
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(20);
     private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(2);
     private static final Duration AGREEMENT_LIMIT = Duration.ofSeconds(20);
+
+    /** Time for an election. */
+    private static final Duration PARTITION_STEP = Duration.ofSeconds(3);
 
     private final Simulation simulation;
     private final List<SimulatedNode> nodes;
@@ -82,6 +88,38 @@ final class Judgement {
             if (ProgressCheck.runAny(simulation, voters, users.root(), violations)) {
                 coverage.count("progress checks");
             }
+        }
+    }
+
+    /**
+     * Leaves the leader with each possible number of members, and writes; the recorder notices if a new leader misses that. Random faults
+     * rarely hit the one partition that exposes quorums which only just fail to intersect.
+     */
+    void requireIntersectingQuorums(SimulatedNetwork network, Trace trace) {
+        PutRequest put =
+                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(PROBE)).build();
+        Consumer<SimulatedNode> write = node -> users.root().call(node, put, Reply.of(response -> {}, failure -> {}));
+        for (int size = 1; size < nodes.size() && violations.isEmpty(); size++) {
+            List<MemberId> leaderFirst = nodes.stream()
+                    .sorted(Comparator.comparing(node -> !leads(node)))
+                    .map(SimulatedNode::id)
+                    .toList();
+            List<MemberId> side = leaderFirst.subList(0, size);
+            for (MemberId other : leaderFirst.subList(size, nodes.size())) {
+                side.forEach(member -> network.cut(member, other));
+                side.forEach(member -> network.cut(other, member));
+            }
+            trace.fault(side, "fault: members " + side + " are cut off from the others");
+            // One write, so that a stale leader soon has the longer log and commits over it.
+            nodes.stream().filter(Judgement::leads).forEach(write);
+            // A new leader that cannot commit on its own side would soon step down.
+            simulation.runUntil(
+                    () -> nodes.stream().anyMatch(node -> !side.contains(node.id()) && leads(node)), PARTITION_STEP);
+            simulation.runFor(Duration.ofMillis(10));
+            trace.say("the partition ends");
+            network.heal();
+            nodes.forEach(write);
+            simulation.runFor(PARTITION_STEP);
         }
     }
 

@@ -14,9 +14,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation interprets log records and messages only for parts that declare Raft's formats. */
+@Tag("slow")
 final class NeutralSimulationTest {
     /** Raft with a prefix before each log record, which Raft's parser would take for a huge index. */
     private static final Parts OTHER_FORMAT = DefaultParts.raft()

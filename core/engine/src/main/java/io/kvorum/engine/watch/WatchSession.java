@@ -31,7 +31,7 @@ final class WatchSession implements WatchStream {
     private final WatchLimits limits;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
     private final List<Watcher> parked = new ArrayList<>();
-    private StreamOutbox outbox;
+    private volatile StreamOutbox outbox;
     private long nextId;
     private boolean open = true;
 
@@ -113,9 +113,9 @@ final class WatchSession implements WatchStream {
         return backlog;
     }
 
-    /** Any thread: true if nobody has noted it yet. */
+    /** Any thread: true if the hub has to be told that the sink may be ready. */
     boolean noteReady() {
-        return !readyNoted.getAndSet(true);
+        return (outbox == null || !outbox.isResuming()) && !readyNoted.getAndSet(true);
     }
 
     /** Before the hub looks at the sink: a signal after this is noted again. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.runtime.MemoryBudget;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,30 @@ class WatchBackpressureTest {
         }
         assertThat(client.failure().status()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
         assertThat(budget.taken()).isZero();
+    }
+
+    @Test
+    void aSinkThatKeepsDrainingIsRefilledWithoutTheWatchLane() {
+        Queue<Runnable> eventLoop = new ArrayDeque<>();
+        FakeWatchClient reader = world.open(new ClientCall(budget, "reader", eventLoop::add));
+        for (int i = 0; i < 5; i++) {
+            reader.watch("a");
+        }
+        world.settle();
+        for (int i = 1; i <= 3; i++) {
+            reader.read(1);
+            eventLoop.remove().run();
+            assertThat(reader.answers()).hasSize(i);
+        }
+
+        eventLoop.remove().run();
+        world.settle();
+        assertThat(eventLoop).as("a sink that stays full is not polled").isEmpty();
+
+        reader.read(Long.MAX_VALUE);
+        world.settle();
+        eventLoop.remove().run();
+        assertThat(reader.answers()).hasSize(5);
     }
 
     @Test

@@ -71,8 +71,13 @@ public final class HomeDelivery {
         answers = new WatchAnswer[capacity];
         charges = new int[capacity];
         size = 0;
+        execute(group);
+    }
+
+    /** Watch lane, or a task of the home executor. */
+    void execute(Runnable task) {
         try {
-            executor.execute(group);
+            executor.execute(task);
         } catch (RejectedExecutionException closed) {
             // The transport is gone, and with it the streams, whose close() is on its way or will never matter.
             return;
@@ -96,7 +101,7 @@ public final class HomeDelivery {
             for (int i = 0; i < size; i++) {
                 StreamOutbox outbox = outboxes[i];
                 if (before != null && before != outbox) {
-                    before.reportRoom();
+                    before.afterDelivery();
                 }
                 before = outbox;
                 outbox.deliver(answers[i], charges[i]);
@@ -105,7 +110,7 @@ public final class HomeDelivery {
                 }
             }
             if (before != null) {
-                before.reportRoom();
+                before.afterDelivery();
             }
             meters.countArrived(events);
         }

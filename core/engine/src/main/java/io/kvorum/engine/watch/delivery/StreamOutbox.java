@@ -9,7 +9,7 @@ import io.kvorum.engine.stream.StreamBacklog;
 /**
  * The way of one stream's answers from the watch lane to its sink, in order and counted.
  *
- * <p>The lane submits; tasks on the home executor, which the lane alone starts and which therefore never overlap, offer to
+ * <p>The lane submits; tasks on the home executor, which only the lane or such a task starts and which therefore never overlap, offer to
  * the sink and keep what it refuses. Each side writes its own counters, so that nothing is locked. What is under way is
  * bounded by the lane, which looks at {@link #hasRoom} before it submits events.
  */
@@ -44,6 +44,8 @@ public final class StreamOutbox {
     private volatile long envelopeBytes;
     private final UnsentResponses refused = new UnsentResponses(this::countRefused);
     private boolean ended;
+    private volatile boolean resuming;
+    private long takenBeforeResume;
 
     /** @param onRoom runs on the home executor when there is room again after {@link #awaitRoom} */
     public StreamOutbox(
@@ -191,8 +193,28 @@ public final class StreamOutbox {
         }
     }
 
-    /** Home executor, after a group of answers. */
-    void reportRoom() {
+    /** Any thread: whether refused responses are about to be offered again, so that the sink's ready signal needs no {@link #retry}. */
+    public boolean isResuming() {
+        return resuming;
+    }
+
+    private void resume() {
+        // Cleared first: a ready signal that follows a refusal below must reach the lane.
+        resuming = false;
+        refused.offerTo(sink);
+        afterDelivery();
+    }
+
+    /**
+     * Home executor, after a group of responses. A sink that took some and refused the rest is usually full only until the event loop has
+     * run the write that is now in its queue. Resuming behind that write saves a round trip through the watch lane for each buffer.
+     */
+    void afterDelivery() {
+        if (!resuming && !refused.isEmpty() && taken != takenBeforeResume) {
+            takenBeforeResume = taken;
+            resuming = true;
+            home.execute(this::resume);
+        }
         if (roomAwaited && roomAgain()) {
             roomAwaited = false;
             onRoom.run();

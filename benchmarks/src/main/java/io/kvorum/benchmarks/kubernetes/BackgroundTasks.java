@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the periodic tasks of a run, and keeps the first failure. */
 final class BackgroundTasks implements AutoCloseable {
-    /** Tasks block, so each of {@link LoadRun}'s four tasks needs a thread. */
-    private final ScheduledExecutorService executor = Executors.newScheduledThreadPool(4);
+    /** Tasks block, so each of {@link LoadRun}'s six tasks needs a thread. */
+    private final ScheduledExecutorService executor = Executors.newScheduledThreadPool(6);
 
     private final CompletableFuture<Void> failure = new CompletableFuture<>();
     private final WriteLog log;
@@ -25,17 +25,22 @@ final class BackgroundTasks implements AutoCloseable {
             try {
                 task.run();
             } catch (RuntimeException failed) {
-                if (StoreClient.isTransient(Status.fromThrowable(failed))) {
-                    log.failed();
-                } else {
-                    fail(failed);
-                }
+                requestFailed(failed);
             }
             ranOnce.complete(null);
         };
         executor.scheduleAtFixedRate(
                 guarded, (long) (firstAfterSeconds * 1e9), Math.max(1, (long) (seconds * 1e9)), TimeUnit.NANOSECONDS);
         return ranOnce;
+    }
+
+    /** Counts a transient failure, and fails the run on any other. */
+    void requestFailed(Throwable cause) {
+        if (StoreClient.isTransient(Status.fromThrowable(cause))) {
+            log.failed();
+        } else {
+            fail(cause);
+        }
     }
 
     /** Does nothing after {@link #close}, which cancels the calls in flight. */

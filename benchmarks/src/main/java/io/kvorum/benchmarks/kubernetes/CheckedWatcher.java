@@ -6,13 +6,22 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
+import io.kvorum.api.etcdserverpb.WatchProgressRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import java.util.BitSet;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Watches one resource with {@code prev_kv}, and checks that it receives each acknowledged write once and in order. Thread-safe. */
+/** Watches one resource, and checks that it receives each acknowledged write once and in order. Thread-safe. */
 final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBatch> {
+    private static final byte[] PROGRESS_REQUEST = WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build()
+            .toByteArray();
+
     private final Resource resource;
     private final long firstRevision;
 
@@ -20,6 +29,9 @@ final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBa
     private final BitSet acknowledged = new BitSet();
     private final BitSet received = new BitSet();
 
+    private final NavigableMap<Long, CompletableFuture<Void>> awaited = new TreeMap<>();
+    private @Nullable ClientCall<byte[], ResponseSummaries.WatchBatch> call;
+    private long reached;
     private long backlog;
     private long deletes;
     private @Nullable String problem;
@@ -27,12 +39,12 @@ final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBa
     CheckedWatcher(Resource resource, long firstRevision) {
         this.resource = resource;
         this.firstRevision = firstRevision;
+        this.reached = firstRevision - 1;
     }
 
     /** The watch lasts until the channel is closed. */
-    void start(Channel channel) {
-        ClientCall<byte[], ResponseSummaries.WatchBatch> call =
-                channel.newCall(ResponseSummaries.WATCH, CallOptions.DEFAULT);
+    synchronized void start(Channel channel, boolean prevKv) {
+        call = channel.newCall(ResponseSummaries.WATCH, CallOptions.DEFAULT);
         call.start(this, new Metadata());
         call.request(Integer.MAX_VALUE);
         call.sendMessage(WatchRequest.newBuilder()
@@ -40,9 +52,31 @@ final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBa
                         .setKey(resource.start())
                         .setRangeEnd(resource.end())
                         .setStartRevision(firstRevision)
-                        .setPrevKv(true))
+                        .setPrevKv(prevKv))
                 .build()
                 .toByteArray());
+    }
+
+    /** Completes when all events up to the revision have arrived. */
+    synchronized CompletableFuture<Void> whenReached(long revision) {
+        if (revision <= reached) {
+            return CompletableFuture.completedFuture(null);
+        }
+        requestProgress();
+        return awaited.computeIfAbsent(revision, key -> new CompletableFuture<>());
+    }
+
+    /** A server drops progress requests while a watcher is catching up. */
+    synchronized void repeatProgressRequest() {
+        if (!awaited.isEmpty()) {
+            requestProgress();
+        }
+    }
+
+    private void requestProgress() {
+        if (call != null) {
+            call.sendMessage(PROGRESS_REQUEST);
+        }
     }
 
     /** Registers an acknowledged write, whose event may already have arrived. */
@@ -54,14 +88,19 @@ final class CheckedWatcher extends ClientCall.Listener<ResponseSummaries.WatchBa
     @Override
     public synchronized void onMessage(ResponseSummaries.WatchBatch batch) {
         for (long revision : batch.putRevisions) {
-            if (bit(revision) < received.length()) {
-                fail("received revision " + revision + " after " + (firstRevision + received.length() - 1));
+            if (revision <= reached) {
+                fail("received revision " + revision + " after " + reached);
             } else {
                 received.set(bit(revision));
+                reached = revision;
                 backlog--;
             }
         }
         deletes += batch.deletes;
+        reached = Math.max(reached, batch.reachedRevision());
+        while (!awaited.isEmpty() && awaited.firstKey() <= reached) {
+            awaited.pollFirstEntry().getValue().complete(null);
+        }
         if (batch.compactRevision > 0) {
             fail("fell behind the compaction at revision " + batch.compactRevision + " and was canceled");
         } else if (batch.canceled) {

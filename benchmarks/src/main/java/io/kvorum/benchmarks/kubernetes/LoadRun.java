@@ -81,13 +81,15 @@ final class LoadRun {
 
     /** Returns the counters at the end, which are taken while the writers still run. */
     private Counters update() throws InterruptedException {
-        watch(pods.writer(), StoreClient.Connection.POD_WATCH);
+        CheckedWatcher podWatcher = watch(pods.writer(), StoreClient.Connection.POD_WATCH);
         watch(leases.writer(), StoreClient.Connection.LEASE_WATCH);
         CheckedWatcher eventWatcher = watch(events, StoreClient.Connection.EVENT_WATCH);
         PodLister lister = new PodLister(client, pods(), scenario);
         Counters start = sampler.begin(Sample.Phase.UPDATES);
         try (BackgroundTasks tasks = new BackgroundTasks(log)) {
-            CompletableFuture<Void> required = startTasks(tasks, lister);
+            CachedGets gets = new CachedGets(client, pods(), podWatcher, tasks::requestFailed);
+            tasks.every(CachedGets.PROGRESS_INTERVAL_SECONDS, 0, podWatcher::repeatProgressRequest);
+            CompletableFuture<Void> required = startTasks(tasks, lister, gets);
             Counters end = sampler.await(CompletableFuture.anyOf(
                     required,
                     tasks.failure(),
@@ -101,12 +103,13 @@ final class LoadRun {
             if (scenario.historyBytes() > 0) {
                 result.put(Metric.DISK_GROWTH, peakDisk(2) / peakDisk(1));
             }
+            gets.summarize(result);
             return end;
         }
     }
 
     /** The result completes when the time is over and each kind of list has run under load at least once. */
-    private CompletableFuture<Void> startTasks(BackgroundTasks tasks, PodLister lister) {
+    private CompletableFuture<Void> startTasks(BackgroundTasks tasks, PodLister lister, CachedGets gets) {
         List<CompletableFuture<Void>> required = new ArrayList<>();
         required.add(new CompletableFuture<Void>()
                 .completeOnTimeout(null, (long) (scenario.seconds * 1e3), TimeUnit.MILLISECONDS));
@@ -122,6 +125,9 @@ final class LoadRun {
             compactor.startInterval();
             tasks.every(scenario.compactionInterval, scenario.compactionInterval, compactor::compact);
         }
+        if (scenario.getRate > 0) {
+            required.add(tasks.every(1.0 / scenario.getRate, 0, gets::start));
+        }
         if (scenario.eventRate > 0) {
             EventSource source = new EventSource(client, events, scenario.eventTtl, tasks::fail);
             required.add(tasks.every(1.0 / scenario.eventRate, 0, source::create));
@@ -132,7 +138,7 @@ final class LoadRun {
     private CheckedWatcher watch(ObjectWriter writer, StoreClient.Connection connection) {
         CheckedWatcher watcher = new CheckedWatcher(writer.resource(), log.revision() + 1);
         writer.reportTo(watcher::expect);
-        watcher.start(client.channel(connection));
+        watcher.start(client.channel(connection), scenario.prevKv);
         watchers.add(watcher);
         return watcher;
     }

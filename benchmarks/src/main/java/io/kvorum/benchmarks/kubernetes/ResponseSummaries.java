@@ -33,9 +33,17 @@ final class ResponseSummaries {
     static final class WatchBatch {
         final List<Long> putRevisions = new ArrayList<>();
         int deletes;
+        long headerRevision;
+        long lastEventRevision;
+        boolean created;
         boolean canceled;
         long compactRevision;
         String cancelReason = "";
+
+        /** The revision up to which all events have been sent, or 0 if this response does not tell. */
+        long reachedRevision() {
+            return lastEventRevision > 0 || created || canceled ? lastEventRevision : headerRevision;
+        }
     }
 
     static final MethodDescriptor<byte[], Page> RANGE =
@@ -88,12 +96,17 @@ final class ResponseSummaries {
 
     private static void watchField(CodedInputStream input, int tag, WatchBatch batch) throws IOException {
         switch (WireFormat.getTagFieldNumber(tag)) {
+            case WatchResponse.HEADER_FIELD_NUMBER ->
+                batch.headerRevision =
+                        ResponseHeader.parseFrom(input.readBytes()).getRevision();
+            case WatchResponse.CREATED_FIELD_NUMBER -> batch.created = input.readBool();
             case WatchResponse.CANCELED_FIELD_NUMBER -> batch.canceled = input.readBool();
             case WatchResponse.COMPACT_REVISION_FIELD_NUMBER -> batch.compactRevision = input.readInt64();
             case WatchResponse.CANCEL_REASON_FIELD_NUMBER -> batch.cancelReason = input.readString();
             case WatchResponse.EVENTS_FIELD_NUMBER -> {
                 EventSummary event = new EventSummary();
                 nested(input, event, ResponseSummaries::eventField);
+                batch.lastEventRevision = event.revision;
                 if (event.delete) {
                     batch.deletes++;
                 } else {

@@ -46,6 +46,14 @@ final class Scenario {
     int eventTtl = 20;
 
     @Option(
+            names = "--get-rate",
+            description = "GETs of pods from the watch cache per second; 0 for none (default: ${DEFAULT-VALUE}).")
+    int getRate = 100;
+
+    @Option(names = "--prev-kv", description = "Watches with prev_kv, as Kubernetes does before 1.38.")
+    boolean prevKv;
+
+    @Option(
             names = "--lists",
             description = "How all pods are listed repeatedly: paged, stream (RangeStream), both in turn, or none"
                     + " (default: both).")
@@ -86,6 +94,7 @@ final class Scenario {
         require(seconds > 0, "--seconds must be positive");
         require(podWriters >= 1 && leaseWriters >= 1, "--pod-writers and --lease-writers must be at least 1");
         require(eventRate >= 0 && eventRate <= 100_000, "--event-rate must be between 0 and 100000");
+        require(getRate >= 0 && getRate <= 100_000, "--get-rate must be between 0 and 100000");
         require(eventTtl >= 1 && pageSize >= 1, "--event-ttl and --page-size must be at least 1");
         require(scanInterval >= 0 && compactionInterval >= 0, "an interval must not be negative");
     }

@@ -31,6 +31,7 @@ final class StoreClient implements AutoCloseable {
         LEASE_WATCH,
         EVENT_WATCH,
         LISTS,
+        GETS,
         CONTROL
     }
 

@@ -3,10 +3,12 @@ package io.kvorum.benchmarks.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.api.etcdserverpb.WatchResponse;
 import io.kvorum.api.mvccpb.Event;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.benchmarks.load.PodValues;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,31 @@ final class CheckedWatcherTest {
         receive(12, 14);
         assertThat(watcher.isSettled()).isTrue();
         assertThat(watcher.verify()).isEmpty();
+    }
+
+    private static WatchResponse.Builder at(long revision) {
+        return WatchResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision));
+    }
+
+    @Test
+    void onlyEventsAndProgressNotificationsAdvanceTheWatch() {
+        assertThat(watcher.whenReached(9)).isCompleted();
+        CompletableFuture<Void> eleven = watcher.whenReached(11);
+        CompletableFuture<Void> twenty = watcher.whenReached(20);
+        receive(at(20).setCreated(true));
+        assertThat(eleven).isNotDone();
+        receive(at(20).addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setModRevision(12))));
+        assertThat(eleven).isCompleted();
+        assertThat(twenty).isNotDone();
+        receive(at(20));
+        assertThat(twenty).isCompleted();
+    }
+
+    @Test
+    void aProgressNotificationThatOvertakesAnEventIsReported() {
+        receive(at(12));
+        receive(11);
+        assertThat(watcher.verify()).contains("the watcher of pods received revision 11 after 12");
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -119,6 +120,23 @@ final class LoadRunTest {
                 .singleElement()
                 .asString()
                 .matches("the watcher of \\w+ missed 1 of \\d+ revisions.*");
+    }
+
+    @Test
+    void aWatchWithoutEventsReachesTheRevisionOfAGetByAProgressRequest() throws Exception {
+        Resource pods = Resource.under("/registry/", "pods", 100);
+        try (StoreClient client = connect()) {
+            CheckedWatcher watcher = new CheckedWatcher(pods, 2);
+            watcher.start(client.channel(StoreClient.Connection.POD_WATCH), false);
+            member.client().put("/registry/leases/a", "renewed");
+            watcher.whenReached(2).get(60, TimeUnit.SECONDS);
+
+            CachedGets gets = new CachedGets(client, pods, watcher, failure -> result.addProblem(failure.toString()));
+            gets.start();
+            gets.summarize(result);
+        }
+        assertThat(result.problems()).isEmpty();
+        assertThat(result.get(Metric.GET_P50)).isPositive().isEqualTo(result.get(Metric.GET_P99));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.load.EmptyServer;
+import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
@@ -68,6 +69,17 @@ final class Compare implements Callable<Integer> {
     private int failoverRounds;
 
     @Option(
+            names = "--freeze",
+            description = "With --failover: stops the leader with SIGSTOP, so that its connections stay open.")
+    private boolean freeze;
+
+    @Option(
+            names = "--failover-plot",
+            paramLabel = "FILE.svg",
+            description = "With --failover: plots the latency of puts in each server's median round.")
+    private Path failoverPlot;
+
+    @Option(
             names = "--election-timeout",
             description = "That of the servers, in ms, for --failover (default: ${DEFAULT-VALUE}).")
     private long electionTimeoutMilliseconds = 1_000;
@@ -106,6 +118,25 @@ final class Compare implements Callable<Integer> {
             description = "Of: ${COMPLETION-CANDIDATES} (default: put1 and put300 for several members, for one those"
                     + " up to keepalive but put300).")
     private List<String> workloads;
+
+    @Option(
+            names = "--etcd-benchmark",
+            paramLabel = "PROGRAM",
+            description =
+                    "Generates the load of first-minutes with etcd's benchmark program, which .ci/references/build builds.")
+    private String etcdBenchmark;
+
+    @Option(
+            names = "--scenarios",
+            split = ",",
+            description = "The parts of first-minutes to run, of: ${COMPLETION-CANDIDATES} (default: all).")
+    private List<FirstMinutes.Scenario> scenarios = List.of(FirstMinutes.Scenario.values());
+
+    @Option(
+            names = "--scale",
+            description =
+                    "Multiplies the numbers of requests in first-minutes, for a trial run (default: ${DEFAULT-VALUE}).")
+    private double scale = 1;
 
     @Option(names = "--rounds", description = "Rounds; the table shows medians (default: ${DEFAULT-VALUE}).")
     private int rounds = 3;
@@ -156,14 +187,14 @@ final class Compare implements Callable<Integer> {
         public Iterator<String> iterator() {
             return Stream.concat(
                             SteadyWorkload.all(1, 1, false).stream().map(SteadyWorkload::name),
-                            Trial.all(1, 1, List.of(), 1).stream().map(Trial::name))
+                            new Compare().trials().stream().map(Trial::name))
                     .iterator();
         }
     }
 
     /** What is done with servers that run at the same time. */
     private interface SideBySide {
-        void with(List<MeasuredServer> running) throws InterruptedException;
+        void with(List<MeasuredServer> running) throws InterruptedException, IOException;
     }
 
     @Spec
@@ -181,9 +212,7 @@ final class Compare implements Callable<Integer> {
                 .map(server -> new ServerCommand(
                         server.getKey(), members, List.of(server.getValue().split(" +")), directory))
                 .toList();
-        if (slowSyncMilliseconds > 0 && members < 3) {
-            throw new ParameterException(specification.commandLine(), "--slow-member needs --members=3");
-        }
+        validate();
         if (failoverRounds > 0 || catchUpMebibytes > 0 || slowSyncMilliseconds > 0) {
             sideBySide(commands, running -> {
                 failover(running);
@@ -199,7 +228,7 @@ final class Compare implements Callable<Integer> {
         }
         List<String> names = workloads != null ? workloads : members == 1 ? USUAL : USUAL_FOR_CLUSTERS;
         requireKnown(names);
-        List<Trial> trials = chosen(names, Trial.all(keys, warmup, storeKeys, seconds), Trial::name);
+        List<Trial> trials = chosen(names, trials(), Trial::name);
         trials.stream().filter(trial -> trial.membersMin() > members).forEach(trial -> {
             throw new ParameterException(
                     specification.commandLine(), trial.name() + " needs --members=" + trial.membersMin());
@@ -211,7 +240,7 @@ final class Compare implements Callable<Integer> {
             steadyRounds(commands, steady, all, verdict);
         }
         if (!trials.isEmpty()) {
-            TrialRounds.warmDriver(emptyCall(), warmup);
+            TrialRounds.warmDriver(emptyCall(), etcdBenchmark == null ? warmup : 0);
             Comparison comparison = new TrialRounds(trials, commands, progress).run(rounds);
             System.out.print(
                     baseline ? new BaselineReport(comparison).table() : comparison.figures() + verdict.of(comparison));
@@ -220,6 +249,35 @@ final class Compare implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private void validate() {
+        require(slowSyncMilliseconds == 0 || members >= 3, "--slow-member needs --members=3");
+        require(failoverRounds == 0 || members >= 3, "--failover needs --members=3");
+        require(
+                failoverRounds > 0 || (!freeze && failoverPlot == null),
+                "--freeze and --failover-plot need --failover");
+        require(scale > 0, "--scale must be positive");
+        for (String option : List.of("--etcd-benchmark", "--scenarios", "--scale")) {
+            require(
+                    !specification.commandLine().getParseResult().hasMatchedOption(option)
+                            || List.of(FirstMinutes.NAME).equals(workloads),
+                    option + " needs --workloads=" + FirstMinutes.NAME);
+        }
+    }
+
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new ParameterException(specification.commandLine(), message);
+        }
+    }
+
+    private List<Trial> trials() {
+        LoadGenerator generator =
+                etcdBenchmark == null ? new LoadGenerator.BuiltIn(keys) : new EtcdBenchmark(etcdBenchmark, keys);
+        List<Trial> all = new ArrayList<>(List.of(new FirstMinutes(generator, scenarios, scale)));
+        all.addAll(Trial.all(keys, warmup, storeKeys, seconds));
+        return all;
     }
 
     /** In the order in which they were asked for. */
@@ -241,7 +299,8 @@ final class Compare implements Callable<Integer> {
         }
     }
 
-    private void sideBySide(List<ServerCommand> commands, SideBySide measured) throws InterruptedException {
+    private void sideBySide(List<ServerCommand> commands, SideBySide measured)
+            throws InterruptedException, IOException {
         List<MeasuredServer> running = new ArrayList<>();
         try {
             for (ServerCommand command : commands) {
@@ -261,11 +320,14 @@ final class Compare implements Callable<Integer> {
         return new ServerCommand(SteadyRounds.EMPTY_CALL, 1, EmptyServer.command(), directory);
     }
 
-    private void failover(List<MeasuredServer> running) throws InterruptedException {
+    private void failover(List<MeasuredServer> running) throws InterruptedException, IOException {
         if (failoverRounds == 0) {
             return;
         }
-        Failover failover = new Failover(electionTimeoutMilliseconds);
+        for (MeasuredServer server : running) {
+            server.drive(Workload.puts(6, 3, 1_000), Long.MAX_VALUE, warmup);
+        }
+        Failover failover = new Failover(electionTimeoutMilliseconds, freeze, failoverPlot != null);
         for (int round = 1; round <= failoverRounds; round++) {
             for (MeasuredServer server : running) {
                 Failover.Round result = failover.round(server);
@@ -275,6 +337,9 @@ final class Compare implements Callable<Integer> {
             }
         }
         System.out.print(failover.table());
+        if (failoverPlot != null) {
+            Files.writeString(failoverPlot, failover.svg());
+        }
     }
 
     private void catchUp(List<MeasuredServer> running) throws InterruptedException {
@@ -303,7 +368,7 @@ final class Compare implements Callable<Integer> {
 
     private void steadyRounds(
             List<ServerCommand> commands, List<SteadyWorkload> chosen, List<SteadyWorkload> all, Verdict verdict)
-            throws InterruptedException {
+            throws InterruptedException, IOException {
         List<ServerCommand> measured = new ArrayList<>(commands);
         if (!withoutEmptyCall && members == 1) {
             measured.add(emptyCall());

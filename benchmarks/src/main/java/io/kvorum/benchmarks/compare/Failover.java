@@ -1,120 +1,173 @@
 package io.kvorum.benchmarks.compare;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.kvorum.benchmarks.load.ClientAddress;
-import io.kvorum.benchmarks.load.Driver;
-import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.load.RawCalls;
-import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.load.PutTimeline;
+import io.kvorum.benchmarks.load.PutTimeline.Put;
+import io.kvorum.benchmarks.plot.LineCharts;
+import io.kvorum.benchmarks.plot.LineCharts.Chart;
+import io.kvorum.benchmarks.plot.LineCharts.Point;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ProgramRun;
 import io.kvorum.benchmarks.usage.MachineTime;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 
-/** How long a cluster takes no writes after its leader was killed. */
+/** Measures the puts at the surviving members while the leader crashes or freezes. */
 final class Failover {
-    /** How often each surviving member is sent a put; the resolution of the result. */
-    private static final long PUT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
+    private static final long SECONDS_BEFORE = 1;
+    private static final long MILLIS_AFTER = 200;
     private static final long WRITE_SECONDS_MAX = 60;
-    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final double PLOT_POINT_MILLIS = 20;
 
-    private final Workload puts = Workload.puts(1, 1, 1_000);
     private final long electionTimeoutMilliseconds;
+    private final boolean freeze;
+    private final long observedMillisMin;
     private final Map<String, List<Round>> results = new LinkedHashMap<>();
 
-    /** One kill. */
-    record Round(double milliseconds, double stolenPercent) {}
+    /**
+     * One failure of the leader.
+     *
+     * @param milliseconds from the failure until a put that was sent afterwards succeeded
+     * @param puts completes later than the round if puts hang until their timeout
+     */
+    record Round(double milliseconds, double stolenPercent, CompletableFuture<List<Put>> puts) {
+        long failedPuts() {
+            return puts.join().stream().filter(put -> !put.succeeded()).count();
+        }
 
-    /** @param electionTimeoutMilliseconds of the servers, in which results are told too */
-    Failover(long electionTimeoutMilliseconds) {
-        this.electionTimeoutMilliseconds = electionTimeoutMilliseconds;
+        double slowestPut() {
+            return puts.join().stream().mapToDouble(Put::latency).max().orElseThrow();
+        }
     }
 
-    /** Kills the leader, measures the time until a put that was sent afterwards is answered, and starts it again. */
-    Round round(MeasuredServer server) throws InterruptedException {
+    /**
+     * @param freeze whether the leader gets SIGSTOP, and is killed only after the measurement
+     * @param plotted whether puts continue for two election timeouts, so that the servers' lines have the same length
+     */
+    Failover(long electionTimeoutMilliseconds, boolean freeze, boolean plotted) {
+        this.electionTimeoutMilliseconds = electionTimeoutMilliseconds;
+        this.freeze = freeze;
+        this.observedMillisMin = plotted ? 2 * electionTimeoutMilliseconds : 0;
+    }
+
+    /** Makes the leader fail under load, and restarts it when writes have resumed. */
+    Round round(MeasuredServer server) throws InterruptedException, IOException {
+        // This round must not kill a member at which earlier puts still wait.
+        results.getOrDefault(server.name(), List.of())
+                .forEach(earlier -> earlier.puts().join());
         MeasuredMember leader = server.awaitLeader();
-        List<ClientAddress> survivors = server.addressesExcept(leader);
-        Round round;
-        try (LoadConnections connections = new LoadConnections(survivors, survivors.size())) {
-            // Opens the connections: their making is no part of the failover.
-            new Driver(connections, server.pids()).closedLoop(puts, survivors.size() * 4L, WRITE_SECONDS_MAX);
-            MachineTime before = MachineTime.now();
-            long killed = System.nanoTime();
-            leader.kill();
-            long written = firstWrite(connections);
-            round = new Round((written - killed) / 1e6, MachineTime.now().stolenShareSince(before) * 100);
+        MachineTime before = MachineTime.now();
+        PutTimeline timeline = new PutTimeline(server.addressesExcept(leader));
+        double pause;
+        CompletableFuture<List<Put>> puts;
+        try {
+            pause = measurePause(leader, timeline);
+        } finally {
+            puts = timeline.stop();
+            leader.stop(true);
         }
-        leader.awaitEnd();
-        leader.start();
-        server.awaitCaughtUp(leader);
-        // The next kill is to hit a cluster at rest.
-        LockSupport.parkNanos(SETTLE_NANOS);
+        Round round = new Round(pause, MachineTime.now().stolenShareSince(before) * 100, puts);
         add(server.name(), round);
+        leader.start();
+        server.awaitRead(leader);
         return round;
+    }
+
+    private double measurePause(MeasuredMember leader, PutTimeline timeline) throws InterruptedException, IOException {
+        TimeUnit.SECONDS.sleep(SECONDS_BEFORE);
+        double failed = timeline.now();
+        if (freeze) {
+            ProgramRun.outputOf(List.of("sh", "-c", "kill -STOP " + leader.pid()));
+        } else {
+            leader.kill();
+        }
+        try {
+            double pause = timeline.nextSuccess()
+                            .get(WRITE_SECONDS_MAX, TimeUnit.SECONDS)
+                            .completed()
+                    - failed;
+            TimeUnit.MILLISECONDS.sleep(Math.max(MILLIS_AFTER, observedMillisMin - (long) pause));
+            return pause;
+        } catch (ExecutionException | TimeoutException never) {
+            throw new IllegalStateException(
+                    "no write within " + WRITE_SECONDS_MAX + " s after the leader failed", never);
+        }
     }
 
     void add(String server, Round round) {
         results.computeIfAbsent(server, name -> new ArrayList<>()).add(round);
     }
 
-    /** Puts keep being sent: one that met a member without leader may hang there, and says nothing of the others. */
-    private long firstWrite(LoadConnections connections) throws InterruptedException {
-        CompletableFuture<Long> first = new CompletableFuture<>();
-        long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(WRITE_SECONDS_MAX);
-        for (long n = 0; !first.isDone() && System.nanoTime() < giveUp; n++) {
-            for (int survivor = 0; survivor < connections.size(); survivor++) {
-                put(connections, survivor, n, first);
-            }
-            LockSupport.parkNanos(PUT_INTERVAL_NANOS);
-        }
-        try {
-            return first.get(1, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException never) {
-            throw new IllegalStateException("no write within " + WRITE_SECONDS_MAX + " s after the kill", never);
-        }
-    }
-
-    private void put(LoadConnections connections, int survivor, long n, CompletableFuture<Long> first) {
-        ClientCall<byte[], byte[]> call = connections
-                .of(survivor)
-                .newCall(puts.method(), CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.SECONDS));
-        RawCalls.send(call, puts.request().apply(n), RawCalls.whenClosed(status -> {
-            if (status.isOk()) {
-                first.complete(System.nanoTime());
-            }
-        }));
-    }
-
     /** A table in Markdown: one line per server. */
     String table() {
-        StringBuilder text = new StringBuilder("| server | kills of the leader | median ms | p90 ms | longest ms |"
-                + " median in election timeouts | stolen |\n|---|---|---|---|---|---|---|\n");
+        StringBuilder text = new StringBuilder(
+                "| server | " + (freeze ? "freezes" : "kills") + " of the leader | median ms | p90 ms | longest ms |"
+                        + " median in election timeouts | stolen | slowest put, median ms | failed puts |\n"
+                        + "|---".repeat(9) + "|\n");
         results.forEach((server, rounds) -> {
             double[] sorted =
                     rounds.stream().mapToDouble(Round::milliseconds).sorted().toArray();
             double median = Comparison.median(rounds, Round::milliseconds);
             text.append(String.format(
                     Locale.ROOT,
-                    "| %s | %d | %,.0f | %,.0f | %,.0f | %.2f | %.0f %% |%n",
+                    "| %s | %d | %,.0f | %,.0f | %,.0f | %.2f | %.0f %% | %,.0f | %,d of %,d |%n",
                     server,
                     rounds.size(),
                     median,
                     sorted[(int) Math.ceil(sorted.length * 0.9) - 1],
                     sorted[sorted.length - 1],
                     median / electionTimeoutMilliseconds,
-                    Comparison.median(rounds, Round::stolenPercent)));
+                    Comparison.median(rounds, Round::stolenPercent),
+                    Comparison.median(rounds, Round::slowestPut),
+                    rounds.stream().mapToLong(Round::failedPuts).sum(),
+                    rounds.stream()
+                            .mapToLong(round -> round.puts().join().size())
+                            .sum()));
         });
         return text.toString();
+    }
+
+    /** Plots each server's median round, by the time at which the puts were sent. */
+    String svg() {
+        List<List<Point>> latencies = new ArrayList<>();
+        List<List<Point>> failures = new ArrayList<>();
+        for (List<Round> rounds : results.values()) {
+            Round median = rounds.stream()
+                    .sorted(Comparator.comparingDouble(Round::milliseconds))
+                    .toList()
+                    .get(rounds.size() / 2);
+            Map<Double, Double> slowest = new TreeMap<>();
+            Map<Double, Double> failedSoFar = new TreeMap<>();
+            double failed = 0;
+            for (Put put : median.puts().join()) {
+                double seconds = Math.ceil(put.sent() / PLOT_POINT_MILLIS) * PLOT_POINT_MILLIS / 1e3;
+                failed += put.succeeded() ? 0 : 1;
+                slowest.merge(seconds, put.latency(), Math::max);
+                failedSoFar.put(seconds, failed);
+            }
+            latencies.add(points(slowest));
+            failures.add(points(failedSoFar));
+        }
+        String title =
+                "put latency in ms; the leader " + (freeze ? "freezes" : "crashes") + " at " + SECONDS_BEFORE + " s";
+        return LineCharts.svg(
+                List.copyOf(results.keySet()),
+                List.of(new Chart(title, latencies), new Chart("failed puts, cumulative", failures)));
+    }
+
+    private static List<Point> points(Map<Double, Double> bySeconds) {
+        return bySeconds.entrySet().stream()
+                .map(point -> new Point(point.getKey(), point.getValue()))
+                .toList();
     }
 }

@@ -1,110 +1,125 @@
 package io.kvorum.benchmarks.compare;
 
-import io.kvorum.benchmarks.load.Driver;
-import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.load.Measurement;
-import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.MutualTls;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
  * The workloads that a user tries first. Each starts a new server of one or three members, which gets a fixed number of requests before
  * the measurement, and no idle time.
+ *
+ * @param scale multiplies all numbers of requests
  */
-final class FirstMinutes implements Trial {
+record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios, double scale) implements Trial {
+    static final String NAME = "first-minutes";
 
-    static final String FIRST_PUTS = "first 60,000 puts";
-    static final String SECOND_PUTS = "second 200,000 puts";
-    static final String ONE_CLIENT = "one client";
-    static final String KEEP_ALIVES = "keep-alives";
-    static final String CLUSTER_PUTS = "three members, 300 clients";
-    static final String CLUSTER_ONE_CLIENT = "three members, one client";
+    private static final List<Figure> REPORTED =
+            List.of(Figure.RATE, Figure.P50, Figure.P99, Figure.SLOWEST, Figure.CPU, Figure.FAILURES, Figure.OTHERS);
 
-    private interface Load {
-        Measurement on(MeasuredServer server) throws InterruptedException;
+    enum Scenario {
+        FIRST_PUTS("first 60,000 puts", 1),
+        SECOND_PUTS("second 200,000 puts", 1),
+        ONE_CLIENT("one client", 1),
+        KEEP_ALIVES("keep-alives", 1),
+        WATCHES("1,000 watchers", 1),
+        CLUSTER_PUTS("three members, 300 clients", 3),
+        CLUSTER_ONE_CLIENT("three members, one client", 3),
+        CLUSTER_TLS("three members, mutual TLS, 300 clients", 3);
+
+        final String title;
+        private final int members;
+
+        Scenario(String title, int members) {
+            this.title = title;
+            this.members = members;
+        }
+
+        /** The name on the command line. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
-    private record Scenario(String name, int members, List<Load> warmUp, Load measured) {}
+    private interface Load {
+        Map<Figure, Double> on(MeasuredServer server) throws InterruptedException;
+    }
 
-    private final long keys;
-    private final int divisor;
-    private final List<Scenario> scenarios;
-
-    /**
-     * Creates the set.
-     *
-     * @param divisor divides the number of requests; 1 except in tests
-     */
-    FirstMinutes(long keys, int divisor) {
-        this.keys = keys;
-        this.divisor = divisor;
-        this.scenarios = List.of(
-                new Scenario(FIRST_PUTS, 1, List.of(), puts(60_000, 1000)),
-                new Scenario(SECOND_PUTS, 1, List.of(puts(200_000, 1000)), puts(200_000, 1000)),
-                new Scenario(ONE_CLIENT, 1, List.of(puts(20_000, 50)), puts(10_000, 1)),
-                new Scenario(KEEP_ALIVES, 1, List.of(keepAlives(30_000)), keepAlives(60_000)),
-                new Scenario(CLUSTER_PUTS, 3, List.of(puts(100_000, 300)), puts(100_000, 300)),
-                new Scenario(CLUSTER_ONE_CLIENT, 3, List.of(puts(20_000, 50)), puts(5_000, 1)));
+    /** The last load is the measured one. */
+    private List<Load> loads(Scenario scenario) {
+        return switch (scenario) {
+            case FIRST_PUTS -> List.of(puts(60_000, 1000));
+            case SECOND_PUTS -> List.of(puts(200_000, 1000), puts(200_000, 1000));
+            case ONE_CLIENT -> List.of(puts(20_000, 50), puts(10_000, 1));
+            case KEEP_ALIVES -> List.of(keepAlives(30_000), keepAlives(60_000));
+            case WATCHES -> List.of(puts(60_000, 1000), watches(1_000), watches(1_000));
+            case CLUSTER_PUTS, CLUSTER_TLS -> List.of(puts(100_000, 300), puts(100_000, 300));
+            case CLUSTER_ONE_CLIENT -> List.of(puts(20_000, 50), puts(5_000, 1));
+        };
     }
 
     @Override
     public String name() {
-        return "first-minutes";
+        return NAME;
     }
 
-    /** Warms up the load generator, so that only the server is cold. */
     @Override
     public void prepare(ServerCommand command) throws InterruptedException {
-        try (MeasuredServer server = command.withMembers(1).start()) {
-            for (Load load : List.of(keepAlives(60_000), puts(2_000, 1), puts(60_000, 1000))) {
-                load.on(server);
-            }
-        }
+        generator.warmUp(command, scale);
     }
 
     @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
         List<Result> results = new ArrayList<>();
         for (Scenario scenario : scenarios) {
-            results.add(new Result(scenario.name(), measure(command.withMembers(scenario.members()), scenario)));
+            if (scenario == Scenario.CLUSTER_TLS) {
+                try (MutualTls tls = MutualTls.create(command.root())) {
+                    results.add(measure(tls.secure(command), scenario));
+                }
+            } else {
+                results.add(measure(command, scenario));
+            }
         }
         return results;
     }
 
-    private static Map<Figure, Double> measure(ServerCommand command, Scenario scenario) throws InterruptedException {
+    private Result measure(ServerCommand command, Scenario scenario) throws InterruptedException {
         long launched = System.nanoTime();
-        try (MeasuredServer server = command.start()) {
+        try (MeasuredServer server = command.withMembers(scenario.members).start()) {
             double startSeconds = (System.nanoTime() - launched) / 1e9;
-            for (Load load : scenario.warmUp()) {
-                load.on(server);
+            List<Load> loads = loads(scenario);
+            for (Load warmUp : loads.subList(0, loads.size() - 1)) {
+                warmUp.on(server);
             }
-            Map<Figure, Double> figures = Figure.of(
-                    scenario.measured().on(server),
-                    Figure.RATE,
-                    Figure.SLOWEST,
-                    Figure.CPU,
-                    Figure.FAILURES,
-                    Figure.OTHERS);
+            Map<Figure, Double> figures = loads.get(loads.size() - 1).on(server);
+            figures.keySet().retainAll(REPORTED);
             figures.put(Figure.FIRST_PUT, startSeconds);
-            return figures;
+            // The data is discarded, and the last members of a cluster take seconds to stop gracefully.
+            server.members().forEach(MeasuredMember::kill);
+            return new Result(scenario.title, figures);
         }
     }
 
     /** Ten clients share a connection. */
     private Load puts(long count, int clients) {
-        Workload puts = Workload.puts(clients, Math.max(1, clients / 10), keys);
-        return server -> {
-            try (LoadConnections connections = server.connect(puts.connections())) {
-                return new Driver(connections, server.pids()).closedLoop(puts, number -> number < count / divisor);
-            }
-        };
+        return server -> generator.puts(server, scaled(count), clients, Math.max(1, clients / 10));
     }
 
     private Load keepAlives(long count) {
-        return server -> SteadyWorkload.keepAlive(server, count / divisor, 600);
+        return server -> generator.keepAlives(server, scaled(count));
+    }
+
+    private Load watches(long puts) {
+        return server -> generator.watches(server, scaled(puts));
+    }
+
+    private long scaled(long count) {
+        return Math.max(1, Math.round(count * scale));
     }
 }

@@ -17,6 +17,7 @@ import static io.kvorum.benchmarks.compare.Figure.SLOWEST;
 import static io.kvorum.benchmarks.compare.Figure.STREAMED;
 import static io.kvorum.benchmarks.compare.Figure.TAKEN;
 
+import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
 import java.util.List;
 
 /**
@@ -49,14 +50,16 @@ record Goal(String workload, Figure figure, Bound bound) {
                         new Goal("put300", RATE, atLeastTimes(1.4)),
                         new Goal(YoungServer.row("put1"), CPU, atMostTimes(1.5)))
                 : List.of(
-                        new Goal(FirstMinutes.FIRST_PUTS, RATE, atLeastTimes(0.8)),
-                        new Goal(FirstMinutes.FIRST_PUTS, SLOWEST, atMostTimes(4.0)),
-                        new Goal(FirstMinutes.SECOND_PUTS, RATE, atLeastTimes(1.6)),
-                        new Goal(FirstMinutes.ONE_CLIENT, RATE, atLeastTimes(1.0)),
-                        new Goal(FirstMinutes.KEEP_ALIVES, RATE, atLeastTimes(1.0)),
-                        new Goal(FirstMinutes.CLUSTER_PUTS, RATE, atLeastTimes(1.4)),
-                        new Goal(FirstMinutes.CLUSTER_PUTS, FIRST_PUT, atMostTimes(2.0)),
-                        new Goal(FirstMinutes.CLUSTER_ONE_CLIENT, RATE, atLeastTimes(0.8)),
+                        new Goal(Scenario.FIRST_PUTS.title, RATE, atLeastTimes(0.8)),
+                        new Goal(Scenario.FIRST_PUTS.title, SLOWEST, atMostTimes(4.0)),
+                        new Goal(Scenario.SECOND_PUTS.title, RATE, atLeastTimes(1.8)),
+                        new Goal(Scenario.WATCHES.title, P50, atMostTimes(0.8)),
+                        new Goal(Scenario.WATCHES.title, P99, atMostTimes(1.0)),
+                        new Goal(Scenario.ONE_CLIENT.title, RATE, atLeastTimes(1.0)),
+                        new Goal(Scenario.KEEP_ALIVES.title, RATE, atLeastTimes(1.0)),
+                        new Goal(Scenario.CLUSTER_PUTS.title, RATE, atLeastTimes(1.4)),
+                        new Goal(Scenario.CLUSTER_PUTS.title, FIRST_PUT, atMostTimes(2.0)),
+                        new Goal(Scenario.CLUSTER_ONE_CLIENT.title, RATE, atLeastTimes(0.8)),
                         new Goal("put1", P99, atMostTimes(1.2)),
                         new Goal("put1", CPU, atMostTimes(1.0)),
                         new Goal("put1000", RATE, atLeastTimes(1.6)),

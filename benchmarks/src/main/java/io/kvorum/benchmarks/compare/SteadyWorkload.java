@@ -73,7 +73,7 @@ record SteadyWorkload(String name, boolean forEmptyCalls, Load load) {
                 new HttpDriver(server.members().get(0).address(), server.pids()).closedLoop(requests, 200, seconds);
     }
 
-    private static Load watch(int watchers, int streams, double putsPerSecond) {
+    static Load watch(int watchers, int streams, double putsPerSecond) {
         return (server, seconds) -> {
             try (LoadConnections connections = server.connect(Math.min(streams, 10) + 1)) {
                 return new WatchDriver(connections, server.pids()).run(watchers, streams, putsPerSecond, seconds);

@@ -30,7 +30,7 @@ public interface Trial {
     List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException;
 
     /**
-     * All there are.
+     * All except {@link FirstMinutes}, which has its own options.
      *
      * @param keys that puts are spread over
      * @param warmup seconds of load before what is to be measured warm
@@ -39,7 +39,6 @@ public interface Trial {
      */
     static List<Trial> all(long keys, double warmup, List<Long> storeKeys, double seconds) {
         return List.of(
-                new FirstMinutes(keys, 1),
                 new GrowingStore(storeKeys, seconds),
                 new ColdStart("cold", keys, 60_000, 4),
                 new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0),

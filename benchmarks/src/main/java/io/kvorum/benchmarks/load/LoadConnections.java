@@ -10,6 +10,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,9 +78,11 @@ public final class LoadConnections implements AutoCloseable {
             return builder.usePlaintext();
         }
         try {
-            return builder.sslContext(GrpcSslContexts.forClient()
-                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                    .build());
+            SslContextBuilder tls = GrpcSslContexts.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE);
+            address.credentials()
+                    .ifPresent(files -> tls.keyManager(
+                            files.certificate().toFile(), files.key().toFile()));
+            return builder.sslContext(tls.build());
         } catch (SSLException impossible) {
             throw new IllegalStateException(impossible);
         }

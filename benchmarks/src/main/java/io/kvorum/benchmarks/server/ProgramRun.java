@@ -17,4 +17,13 @@ public record ProgramRun(int status, String output) {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new ProgramRun(process.onExit().join().exitValue(), output.strip());
     }
+
+    /** Runs a command that must succeed, and returns its output. */
+    public static String outputOf(List<String> command) throws IOException {
+        ProgramRun run = of(command);
+        if (run.status != 0) {
+            throw new IOException(command.get(0) + " exited with status " + run.status + ": " + run.output);
+        }
+        return run.output;
+    }
 }

@@ -104,8 +104,10 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
         try {
             Path directory = Files.createTempDirectory(Files.createDirectories(root), name.replace(' ', '-') + "-");
             List<Integer> ports = freePorts(2 * members);
+            String peerScheme =
+                    words.stream().anyMatch(word -> word.contains("https://127.0.0.1:{peer}")) ? "https" : "http";
             String cluster = IntStream.range(0, members)
-                    .mapToObj(i -> "m" + i + "=http://127.0.0.1:" + ports.get(members + i))
+                    .mapToObj(i -> "m" + i + "=" + peerScheme + "://127.0.0.1:" + ports.get(members + i))
                     .collect(Collectors.joining(","));
             boolean tls = words.stream().anyMatch(word -> word.contains("https://127.0.0.1:{port}"));
             List<MeasuredMember> created = new ArrayList<>();
@@ -125,7 +127,7 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
                         filled,
                         environment,
                         directory.resolve(member + ".log"),
-                        new ClientAddress(port, tls)));
+                        new ClientAddress(port, tls, MutualTls.clientCredentials(filled))));
             }
             return new MeasuredServer(name, created, directory);
         } catch (IOException failure) {

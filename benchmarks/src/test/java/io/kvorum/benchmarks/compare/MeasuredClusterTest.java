@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
+import io.kvorum.benchmarks.load.PutTimeline.Put;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
@@ -14,9 +15,12 @@ import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class MeasuredClusterTest {
@@ -27,13 +31,14 @@ final class MeasuredClusterTest {
         return new ServerCommand("fake", 3, FakeMember.command(), directory).start();
     }
 
-    @Test
-    void theLeaderIsKilledAndComesBack() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLeaderIsKilledAndComesBack(boolean freeze) throws Exception {
         try (MeasuredServer server = start()) {
             MeasuredMember leader = server.awaitLeader();
             assertThat(leader).isSameAs(server.members().get(0));
             long killed = leader.pid();
-            Failover failover = new Failover(1_000);
+            Failover failover = new Failover(1_000, freeze, false);
             assertThat(failover.round(server).milliseconds()).isPositive();
             assertThat(ProcessHandle.of(killed).filter(ProcessHandle::isAlive)).isEmpty();
             assertThat(leader.isAlive()).isTrue();
@@ -72,11 +77,16 @@ final class MeasuredClusterTest {
 
     @Test
     void failoverIsToldInMillisecondsAndElectionTimeouts() {
-        Failover failover = new Failover(1_000);
+        Failover failover = new Failover(1_000, false, true);
         for (int i = 1; i <= 10; i++) {
-            failover.add("kvorum", new Failover.Round(i * 200, 4));
+            List<Put> puts = List.of(new Put(0, 0, true), new Put(1_000, 1_000 + i * 500, i <= 5));
+            failover.add("kvorum", new Failover.Round(i * 200, 4, CompletableFuture.completedFuture(puts)));
         }
         assertThat(failover.table().lines().skip(2))
-                .containsExactly("| kvorum | 10 | 1,100 | 1,800 | 2,000 | 1.10 | 4 % |");
+                .containsExactly("| kvorum | 10 | 1,100 | 1,800 | 2,000 | 1.10 | 4 % | 2,750 | 5 of 20 |");
+        assertThat(failover.svg())
+                .as("the sixth round")
+                .containsSubsequence(
+                        "crashes at 1 s", ">3,000<", "'0.0,135.0 370.0,0.0'", "failed puts", "'0.0,135.0 370.0,0.0'");
     }
 }

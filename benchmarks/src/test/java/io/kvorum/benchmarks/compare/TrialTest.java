@@ -2,11 +2,13 @@ package io.kvorum.benchmarks.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,7 +112,10 @@ final class TrialTest {
 
     @Test
     void theFirstMinutesHaveAFigureForEachOfTheirGoals() throws Exception {
-        Comparison comparison = run(new FirstMinutes(100, 1_000), 1);
+        // The fake member supports neither watches nor TLS.
+        List<Scenario> scenarios =
+                List.copyOf(EnumSet.complementOf(EnumSet.of(Scenario.WATCHES, Scenario.CLUSTER_TLS)));
+        Comparison comparison = run(new FirstMinutes(new LoadGenerator.BuiltIn(100), scenarios, 0.001), 1);
         assertThat(Goal.of(1, 25))
                 .filteredOn(goal -> comparison.workloads().contains(goal.workload()))
                 .hasSize(8)

@@ -41,6 +41,7 @@
 
     <module>core/state</module>
     <module>core/engine</module>
+    <module>core/directory</module>
     <module>core/server</module>
     <module>core/memory</module>
     <module>core/formats</module>
@@ -280,6 +281,11 @@
       <dependency>
         <groupId>io.kvorum</groupId>
         <artifactId>kvorum-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kvorum</groupId>
+        <artifactId>kvorum-directory</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

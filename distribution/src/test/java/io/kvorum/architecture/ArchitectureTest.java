@@ -46,7 +46,7 @@ final class ArchitectureTest {
         "io.kvorum.transport.http.."
     };
 
-    /** The other packages below {@code io.kvorum.server} belong to the module {@code core/server}. */
+    /** The other packages below {@code io.kvorum.server} belong to {@code core/server} and {@code core/directory}. */
     private static final String[] DISTRIBUTION = {
         "io.kvorum.server", "io.kvorum.server.wiring..", "io.kvorum.server.preparation.."
     };

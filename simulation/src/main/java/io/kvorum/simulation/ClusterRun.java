@@ -1,9 +1,9 @@
 package io.kvorum.simulation;
 
 import io.kvorum.engine.config.JoinPolicy;
-import io.kvorum.engine.lifecycle.MemberDirectory;
 import io.kvorum.simulation.diagram.TraceEvent;
 import io.kvorum.simulation.history.TrueChange;
+import io.kvorum.simulation.host.MountPoint;
 import io.kvorum.simulation.invariant.Limit;
 import io.kvorum.simulation.invariant.Recorder;
 import io.kvorum.simulation.invariant.Violations;
@@ -38,7 +38,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
  * A cluster with clients, watchers and holders of leases, and faults from a plan; judged while it runs and at its end. One
@@ -189,9 +188,9 @@ public final class ClusterRun {
         return this;
     }
 
-    /** Wraps the data directories of a healing run, to plant a bug in them. */
-    ClusterRun withDirectories(UnaryOperator<MemberDirectory> decorator) {
-        healing.hosts().decorateDirectories(decorator);
+    /** Replaces the file access of the data directories in a healing run, to plant a bug. */
+    ClusterRun withMountPoints(Function<Host, MountPoint> mountPoints) {
+        healing.hosts().setMountPoints(mountPoints);
         return this;
     }
 

@@ -182,7 +182,11 @@ sealed interface Fault {
             VANISHED_MOUNT("vanished mounts"),
             LATE_MOUNTS("restarts with late mounts"),
             WIPED_FIRST("restarts that began with a wiped host"),
-            REJECTED_CERTIFICATE("wiped hosts with a rejected certificate");
+            REJECTED_CERTIFICATE("wiped hosts with a rejected certificate"),
+            /** Crashes a host at one of its next disk operations, unless its member is running. */
+            DIRECTORY_CRASH("crashes planned in a data directory"),
+            /** Fills the disk of a host, whether or not it has a member. */
+            FULL_VOLUME("full volumes");
 
             private final String counted;
 

@@ -178,7 +178,10 @@ final class FaultInjector {
         // Not in the middle of the dying node's own call.
         simulation.after(Duration.ofMillis(1), () -> {
             if (!node.isAlive()) {
-                node.crash(CrashLoss.RANDOM);
+                // A process that has outlived its member is still using the disk.
+                if (healing == null || node.isPowered()) {
+                    node.crash(CrashLoss.RANDOM);
+                }
                 simulation.after(RETRY, () -> startIfDown(node));
             }
         });

@@ -6,7 +6,11 @@ import io.kvorum.simulation.node.DiskImage;
 import io.kvorum.simulation.node.Divergence;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.MemberId;
+import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.disk.CrashLoss;
+import io.kvorum.tck.sim.disk.DiskObserver;
+import io.kvorum.tck.sim.disk.DiskStep;
+import io.kvorum.tck.sim.disk.SimulatedDisk;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +22,9 @@ import java.util.random.RandomGenerator;
  */
 final class HealingFaults {
     private static final Duration RETRY = Duration.ofSeconds(1);
+
+    /** About the number of disk operations that set data aside and write a new identity. */
+    private static final int DIRECTORY_STEPS = 30;
 
     private final World world;
     private final Hosts hosts;
@@ -65,6 +72,8 @@ final class HealingFaults {
             case VANISHED_MOUNT -> victim.isPresent() && unmount(host, duration);
             case LATE_MOUNTS -> isWhole() && inService.size() > 2 && restartWithLateMounts(host, duration);
             case WIPED_FIRST -> isWhole() && restartWipedFirst(founderOr(host), duration);
+            case DIRECTORY_CRASH -> crashInDirectory(host);
+            case FULL_VOLUME -> fill(host.visibleVolume().disk(), duration);
             case REJECTED_CERTIFICATE -> wipeWithRejectedCertificate(founderOr(host), duration);
         };
     }
@@ -100,14 +109,13 @@ final class HealingFaults {
 
     private void wipe(Host host, Duration down) {
         host.stopProcess();
-        host.visibleVolume().clear();
         host.node().ifPresent(node -> {
             losses.forget(node);
             if (node.isPowered()) {
                 node.crash(CrashLoss.NOTHING);
             }
-            node.empty();
         });
+        host.wipe();
         hosts.startLater(host, down);
     }
 
@@ -138,6 +146,27 @@ final class HealingFaults {
         node.crash(CrashLoss.ALL_UNSYNCED);
         node.damageFile(random);
         hosts.startLater(host, down);
+        return true;
+    }
+
+    private boolean crashInDirectory(Host host) {
+        host.visibleVolume().disk().observe(new DiskObserver() {
+            private int stepsLeft = random.nextInt(DIRECTORY_STEPS);
+
+            @Override
+            public void after(DiskStep step) {
+                if (!stopped && host.isApplying() && stepsLeft-- == 0) {
+                    world.trace().say(host.name() + " crashes after " + step.kind() + " of " + step.path());
+                    throw new SimulatedCrash("planned");
+                }
+            }
+        });
+        return true;
+    }
+
+    private boolean fill(SimulatedDisk disk, Duration duration) {
+        disk.setCapacity(disk.used());
+        world.simulation().after(duration, () -> disk.setCapacity(Long.MAX_VALUE));
         return true;
     }
 

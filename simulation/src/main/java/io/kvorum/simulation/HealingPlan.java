@@ -102,7 +102,12 @@ final class HealingPlan {
     private void addHealingFault(Duration at) {
         Kind kind = KINDS.get(random.nextInt(KINDS.size()));
         Duration duration = upTo(Duration.ofSeconds(LONG.contains(kind) ? 10 : 3));
-        events.add(new Event(at, new Fault.Healing(kind, host(), duration)));
+        int host = host();
+        events.add(new Event(at, new Fault.Healing(kind, host, duration)));
+        if (random.nextInt(3) == 0) {
+            Kind accident = random.nextInt(3) == 0 ? Kind.FULL_VOLUME : Kind.DIRECTORY_CRASH;
+            events.add(new Event(at, new Fault.Healing(accident, host, duration.plusSeconds(1))));
+        }
         if (random.nextBoolean()) {
             events.add(new Event(at, crashAt(pick(JoinStep.values()))));
         }

@@ -1,10 +1,12 @@
 package io.kvorum.simulation;
 
-import io.kvorum.simulation.host.Volume;
+import io.kvorum.simulation.host.HostVolume;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.MemberId;
+import io.kvorum.tck.sim.disk.CrashLoss;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /**
  * A machine that runs one member after another at the same peer URL. While its volume is unmounted, it sees the directory underneath the
@@ -13,8 +15,9 @@ import java.util.Optional;
 final class Host {
     private final int number;
     private final boolean founder;
-    private Volume volume;
-    private Volume belowMountPoint;
+    private final RandomGenerator random;
+    private HostVolume volume;
+    private HostVolume belowMountPoint;
     private Optional<SimulatedNode> node = Optional.empty();
     private Optional<HostProcess> process = Optional.empty();
     private boolean inService;
@@ -25,13 +28,14 @@ final class Host {
     private boolean certificateValid = true;
 
     /** @param number from 1; it is also the first member ID of a founder */
-    Host(int number, boolean founder) {
+    Host(int number, boolean founder, RandomGenerator random) {
+        this.random = random;
         this.number = number;
         this.founder = founder;
         this.inService = founder;
         this.listed = founder;
-        this.volume = new Volume("volume", firstId());
-        this.belowMountPoint = new Volume("root", firstId());
+        this.volume = new HostVolume(random);
+        this.belowMountPoint = new HostVolume(random);
     }
 
     String name() {
@@ -69,8 +73,8 @@ final class Host {
         stopProcess();
         inService = false;
         node = Optional.empty();
-        volume = new Volume("volume", firstId());
-        belowMountPoint = new Volume("root", firstId());
+        volume = new HostVolume(random);
+        belowMountPoint = new HostVolume(random);
     }
 
     /** The latest member, running or not. */
@@ -82,8 +86,20 @@ final class Host {
         node = Optional.of(next);
     }
 
-    Volume visibleVolume() {
+    HostVolume visibleVolume() {
         return mounted ? volume : belowMountPoint;
+    }
+
+    /** The process must have stopped. */
+    void wipe() {
+        if (visibleVolume().node().isEmpty()) {
+            volume = new HostVolume(random);
+        }
+        node.ifPresent(SimulatedNode::empty);
+    }
+
+    CrashLoss drawLoss() {
+        return CrashLoss.values()[random.nextInt(CrashLoss.values().length)];
     }
 
     boolean isMounted() {

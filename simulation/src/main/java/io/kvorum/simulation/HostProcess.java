@@ -6,26 +6,30 @@ import io.kvorum.engine.join.ClusterEvidence;
 import io.kvorum.engine.join.Decision;
 import io.kvorum.engine.lifecycle.Admission;
 import io.kvorum.engine.lifecycle.LifeCycle;
-import io.kvorum.engine.lifecycle.MemberDirectory;
 import io.kvorum.engine.lifecycle.MemberRunner;
 import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.engine.lifecycle.Stop;
+import io.kvorum.server.directory.LocalDirectory;
 import io.kvorum.simulation.host.ApplicantProcess;
 import io.kvorum.simulation.host.HostDirectory;
 import io.kvorum.simulation.host.HostLookup;
-import io.kvorum.simulation.host.Volume;
+import io.kvorum.simulation.host.HostVolume;
+import io.kvorum.simulation.host.MountPoint;
+import io.kvorum.simulation.node.HostedStart;
 import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A server process on a {@link Host}. It runs the real {@link LifeCycle}, and ends when its member crashes. */
+/** A server process on a {@link Host}. It runs the real {@link LifeCycle} and {@link DataDirectory}, and ends when its member crashes. */
 final class HostProcess implements Admission, MemberRunner {
     /**
      * The simulated transport drops a removed member's messages, whereas a real one notifies the sender. This delay
@@ -38,7 +42,8 @@ final class HostProcess implements Admission, MemberRunner {
     private final World world;
     private final Hosts hosts;
     private final Host host;
-    private final HostDirectory directory;
+    private final MountPoint mountPoint;
+    private final LocalDirectory directory;
     private final Application flags;
     private final LifeCycle lifeCycle;
     private Optional<ApplicantProcess> applicant = Optional.empty();
@@ -52,16 +57,17 @@ final class HostProcess implements Admission, MemberRunner {
         }
     }
 
-    HostProcess(World world, Hosts hosts, Host host, UnaryOperator<MemberDirectory> decorate) {
+    HostProcess(World world, Hosts hosts, Host host, HostDirectory source) {
         this.world = world;
         this.hosts = hosts;
         this.host = host;
-        this.directory = new HostDirectory(host::visibleVolume, world.violations());
+        this.mountPoint = source.files();
+        this.directory = new LocalDirectory(source, true);
         this.flags = hosts.flagsOf(host);
         boolean forced = host.node().filter(SimulatedNode::isForced).isPresent();
         this.lifeCycle = new LifeCycle(
                 forced ? LifeCycle.Mode.FORCE_NEW : host.isManual() ? LifeCycle.Mode.MANUAL : LifeCycle.Mode.REJOIN,
-                decorate.apply(directory),
+                directory,
                 new HostLookup(flags, this::askPeers),
                 this,
                 this,
@@ -74,23 +80,39 @@ final class HostProcess implements Admission, MemberRunner {
     }
 
     private void later(Runnable task) {
-        world.simulation().after(Duration.ZERO, () -> {
+        world.simulation().after(Duration.ZERO, () -> guarded(task));
+    }
+
+    /** Ends the process if the task crashes in a disk operation, or fails because of an injected disk fault. */
+    private void guarded(Runnable task) {
+        try {
             if (!killed) {
                 task.run();
             }
-        });
+        } catch (SimulatedCrash crash) {
+            world.coverage().count("crashes while writing the data directory");
+            restart();
+        } catch (ComponentException failure) {
+            exit(Stop.of(failure));
+        }
+    }
+
+    private void restart() {
+        kill();
+        hosts.startLater(host, RESTART_DELAY);
     }
 
     /** The service manager restarts a process that exits, for example because no other member confirms a removal. */
     private void exit(Stop stop) {
-        kill();
         if (mustBeRefused) {
             world.coverage().count("refused starts without --auto-rejoin");
+        } else if (FaultInjector.isExcused(stop.failure())) {
+            world.coverage().count("failed writes to the data directory");
         } else if (stop.kind() == Stop.Kind.FAILED) {
             throw new IllegalStateException(host.name() + " exits: " + stop.failure(), stop.failure());
         }
         world.trace().say(host.name() + " exits: " + stop.finding());
-        hosts.startLater(host, RESTART_DELAY);
+        restart();
     }
 
     boolean isAlive() {
@@ -102,7 +124,11 @@ final class HostProcess implements Admission, MemberRunner {
     }
 
     void kill() {
+        if (!killed && !hasMember()) {
+            mountPoint.visible().disk().crash(host.drawLoss());
+        }
         killed = true;
+        directory.close();
         stopApplicant();
     }
 
@@ -115,7 +141,8 @@ final class HostProcess implements Admission, MemberRunner {
     void onDataLoss(SimulatedNode node, RuntimeException cause) {
         if (!killed && run.filter(own -> own.node() == node).isPresent()) {
             if (node.runtime().halted() != null) {
-                lifeCycle.onHalt(Stop.of(cause));
+                guarded(() -> lifeCycle.onHalt(Stop.of(cause)));
+                later(() -> node.crash(CrashLoss.NOTHING));
             }
             stopped(Stop.of(cause));
         }
@@ -135,6 +162,7 @@ final class HostProcess implements Admission, MemberRunner {
     private void stopped(Stop stop) {
         Run finished = run.orElseThrow();
         run = Optional.empty();
+        directory.close();
         finished.stop().complete(stop);
     }
 
@@ -160,8 +188,7 @@ final class HostProcess implements Admission, MemberRunner {
                                                                     .filter(RunningCluster.KnownMember::started)
                                                                     .isPresent());
                             if (!mustBeRefused && (wiped || !host.isMounted())) {
-                                kill();
-                                hosts.startLater(host, RESTART_DELAY);
+                                restart();
                             }
                             return responses;
                         },
@@ -199,11 +226,16 @@ final class HostProcess implements Admission, MemberRunner {
     public CompletionStage<Stop> run(Bootstrap bootstrap) {
         boolean admitted = bootstrap instanceof Bootstrap.New || bootstrap instanceof Bootstrap.Join;
         CompletableFuture<Stop> stop = new CompletableFuture<>();
-        Volume volume = directory.inspected();
-        Optional<SimulatedNode> member = admitted ? hosts.admit(host, volume, bootstrap) : volume.node();
+        if (directory.isReplaced()) {
+            return CompletableFuture.completedFuture(Mounts.replaced());
+        }
+        HostVolume volume = mountPoint.visible();
+        MemberId id = directory.current().identity().orElseThrow().memberId();
+        Optional<SimulatedNode> member = admitted ? hosts.admit(host, volume, id, bootstrap) : volume.node();
         member.ifPresent(node -> {
             Run started = new Run(node, node.lives() + 1, stop);
             run = Optional.of(started);
+            node.startNextIn(new HostedStart(directory.current(), bootstrap));
             hosts.startMember(host, node);
             if (admitted) {
                 hosts.reached(JoinStep.DECIDED);
@@ -235,12 +267,14 @@ final class HostProcess implements Admission, MemberRunner {
 
         @Override
         public boolean isUnchanged() {
-            return files.isUnchanged();
+            AtomicBoolean unchanged = new AtomicBoolean();
+            guarded(() -> unchanged.set(files.isUnchanged()));
+            return unchanged.get();
         }
 
         @Override
         public void recordAgreement() {
-            files.recordAgreement();
+            guarded(files::recordAgreement);
             hosts.reached(JoinStep.AGREED);
         }
     }

@@ -7,10 +7,11 @@ import io.kvorum.engine.join.ClusterEvidence;
 import io.kvorum.engine.join.Decision;
 import io.kvorum.engine.join.Founders;
 import io.kvorum.engine.join.LocalData;
-import io.kvorum.engine.lifecycle.MemberDirectory;
 import io.kvorum.simulation.host.ApplicantProcess;
 import io.kvorum.simulation.host.CertificateCheck;
-import io.kvorum.simulation.host.Volume;
+import io.kvorum.simulation.host.HostDirectory;
+import io.kvorum.simulation.host.HostVolume;
+import io.kvorum.simulation.host.MountPoint;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Starts processes with {@code --auto-rejoin} and {@code --join} on the hosts, and checks which members they start. */
@@ -43,7 +45,7 @@ final class Hosts {
     private final UnaryOperator<PeerTransport> decorate;
     private final BiFunction<Member, Bootstrap, SimulatedNode> addNode;
     private final List<Host> all = new ArrayList<>();
-    private UnaryOperator<MemberDirectory> decorateDirectory = UnaryOperator.identity();
+    private Function<Host, MountPoint> mountPoints = host -> new MountPoint(host::visibleVolume);
     private Consumer<JoinStep> onStep = step -> {};
     private Optional<SimulatedNode> starting = Optional.empty();
     private boolean flagsOutdated;
@@ -67,7 +69,10 @@ final class Hosts {
         boolean manualFounding = world.simulation().random("founding").nextInt(4) == 0;
         world.coverage().add("foundings without --auto-rejoin", manualFounding ? 1 : 0);
         for (int number = 1; number <= size + SPARE_HOSTS; number++) {
-            Host host = new Host(number, number <= founders.members().size());
+            Host host = new Host(
+                    number,
+                    number <= founders.members().size(),
+                    world.simulation().random("host " + number));
             if (host.isFounder()) {
                 host.setManual(manualFounding);
                 host.setNode(world.fleet().find(host.firstId()));
@@ -77,8 +82,8 @@ final class Hosts {
         }
     }
 
-    void decorateDirectories(UnaryOperator<MemberDirectory> decorator) {
-        decorateDirectory = decorator;
+    void setMountPoints(Function<Host, MountPoint> other) {
+        mountPoints = other;
     }
 
     void onStep(Consumer<JoinStep> listener) {
@@ -135,7 +140,12 @@ final class Hosts {
     void start(Host host) {
         if (host.isInService() && host.isSwitchedOn() && host.process().isEmpty()) {
             host.stopProcess();
-            HostProcess process = new HostProcess(world, this, host, decorateDirectory);
+            HostDirectory directory = new HostDirectory(
+                    mountPoints.apply(host),
+                    world.simulation(),
+                    world.violations(),
+                    id -> losses.isIntact(id) && !world.membership().removed().contains(id));
+            HostProcess process = new HostProcess(world, this, host, directory);
             host.started(process);
             process.start();
         }
@@ -229,8 +239,7 @@ final class Hosts {
      *
      * @return empty after a violation
      */
-    Optional<SimulatedNode> admit(Host host, Volume volume, Bootstrap bootstrap) {
-        MemberId id = volume.identity();
+    Optional<SimulatedNode> admit(Host host, HostVolume volume, MemberId id, Bootstrap bootstrap) {
         SimulatedNode known = world.fleet().find(id);
         if (known == null) {
             volume.assign(addNode.apply(new Member(id, host.peerUrls(), true), bootstrap));

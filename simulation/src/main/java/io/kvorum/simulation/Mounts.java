@@ -10,6 +10,10 @@ record Mounts(World world, Hosts hosts, DataLosses losses) {
     /** For this long after the volume is back, a replacement that was requested in its absence may still remove the member. */
     private static final Duration SETTLING_TIME = Duration.ofSeconds(30);
 
+    static Stop replaced() {
+        return new Stop(Stop.Kind.DIRECTORY_REPLACED, new ComponentException("its directory was replaced"));
+    }
+
     /** The host must have a member on its volume. */
     void unmountFor(Host host, Duration duration) {
         SimulatedNode node = host.node().orElseThrow();
@@ -36,9 +40,7 @@ record Mounts(World world, Hosts hosts, DataLosses losses) {
     private void setMounted(Host host, boolean mounted) {
         world.trace().say("the volume of " + host.name() + (mounted ? " is mounted" : " is not mounted"));
         host.setMounted(mounted);
-        host.process()
-                .ifPresent(process -> process.halt(
-                        new Stop(Stop.Kind.DIRECTORY_REPLACED, new ComponentException("its directory was replaced"))));
+        host.process().ifPresent(process -> process.halt(replaced()));
         host.visibleVolume().node().ifPresent(node -> hosts.show(host, node));
         hosts.start(host);
     }

@@ -25,6 +25,8 @@ class HealingSimulationTest {
     private static final List<String> REQUIRED = List.of(
             "foundings without --auto-rejoin",
             "refused starts without --auto-rejoin",
+            "crashes while writing the data directory",
+            "failed writes to the data directory",
             "wiped disks",
             "wipes during the founding",
             "rolled-back disks",
@@ -78,7 +80,7 @@ class HealingSimulationTest {
     void aPlantedBugIsFound(PlantedHealingBugs.Bug bug) {
         boolean found = LongStream.rangeClosed(1, bug.seeds())
                 .anyMatch(seed -> new ClusterRun(seed, quiet(3, bug.parts()))
-                        .withDirectories(bug.directories()).run().violations().stream()
+                        .withMountPoints(bug.mountPoints()).run().violations().stream()
                                 .anyMatch(violation -> violation.startsWith(bug.violation())));
         assertThat(found).as("found within %d seeds", bug.seeds()).isTrue();
     }

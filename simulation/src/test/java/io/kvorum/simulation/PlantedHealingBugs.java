@@ -3,7 +3,8 @@ package io.kvorum.simulation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.kvorum.engine.cluster.MembersProtocol;
-import io.kvorum.engine.lifecycle.MemberDirectory;
+import io.kvorum.simulation.host.HostVolume;
+import io.kvorum.simulation.host.MountPoint;
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.simulation.part.ConsensusDecorator;
@@ -15,16 +16,18 @@ import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerTarget;
+import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.spi.volume.VolumeFileDecorator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** Members and applicants that break one safety rule of automatic replacement. */
 final class PlantedHealingBugs {
@@ -40,9 +43,9 @@ final class PlantedHealingBugs {
     private PlantedHealingBugs() {}
 
     /** @param violation the start of the sentence with which the simulation must report it */
-    record Bug(String name, Parts parts, UnaryOperator<MemberDirectory> directories, String violation, int seeds) {
+    record Bug(String name, Parts parts, Function<Host, MountPoint> mountPoints, String violation, int seeds) {
         Bug(String name, Parts parts, String violation, int seeds) {
-            this(name, parts, UnaryOperator.identity(), violation, seeds);
+            this(name, parts, host -> new MountPoint(host::visibleVolume), violation, seeds);
         }
 
         @Override
@@ -71,9 +74,27 @@ final class PlantedHealingBugs {
                 new Bug(
                         "a waiting process does not inspect its directory again",
                         DefaultParts.raft(),
-                        StaleDirectory::new,
+                        PlantedHealingBugs::staysBelowMountPoint,
                         "second cluster",
                         60),
+                new Bug(
+                        "the identity file is not synced",
+                        DefaultParts.raft(),
+                        PlantedHealingBugs::withoutFileSync,
+                        "data directory",
+                        20),
+                new Bug(
+                        "the name of the identity file is not synced",
+                        DefaultParts.raft(),
+                        host -> withoutSyncOf(MountPoint.DATA.resolve("member"), host),
+                        "data directory",
+                        20),
+                new Bug(
+                        "the name of a new data directory is not synced",
+                        DefaultParts.raft(),
+                        host -> withoutSyncOf(MountPoint.DATA.getParent(), host),
+                        "data directory",
+                        20),
                 new Bug("the leader does not call back", calls(PlantedHealingBugs::noCallBack), "removal", 40),
                 new Bug(
                         "a learner is promoted at once",
@@ -86,6 +107,35 @@ final class PlantedHealingBugs {
                         "one at a time",
                         20),
                 new Bug("a replacement is never promoted", withoutPromotion(), "healing", 5));
+    }
+
+    private static MountPoint staysBelowMountPoint(Host host) {
+        HostVolume first = host.visibleVolume();
+        boolean below = !host.isMounted();
+        return new MountPoint(() -> below && first.node().isEmpty() ? first : host.visibleVolume());
+    }
+
+    private static MountPoint withoutFileSync(Host host) {
+        return new MountPoint(host::visibleVolume) {
+            @Override
+            public VolumeFile open(Path path, Mode mode) throws IOException {
+                return new VolumeFileDecorator(super.open(path, mode)) {
+                    @Override
+                    public void sync() {}
+                };
+            }
+        };
+    }
+
+    private static MountPoint withoutSyncOf(Path skipped, Host host) {
+        return new MountPoint(host::visibleVolume) {
+            @Override
+            public void syncDirectory(Path path) throws IOException {
+                if (!path.equals(skipped)) {
+                    super.syncDirectory(path);
+                }
+            }
+        };
     }
 
     private interface Caller {

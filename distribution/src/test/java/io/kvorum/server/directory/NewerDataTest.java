@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.server.Kvorum;
+import io.kvorum.server.member.NewerData;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.NewerDataException;
 import java.io.IOException;

@@ -1,66 +1,54 @@
 package io.kvorum.simulation.host;
 
-import io.kvorum.engine.lifecycle.Inspection;
-import io.kvorum.engine.lifecycle.MemberDirectory;
+import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.directory.LocalDirectory;
+import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.directory.PluginNames;
 import io.kvorum.simulation.invariant.Violations;
+import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.spi.MemberId;
+import io.kvorum.tck.sim.Simulation;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/** One process's view of its host's data directory. Like an open directory, it stays on one volume until the next inspection. */
-public final class HostDirectory implements MemberDirectory {
-    private final Supplier<Volume> visible;
-    private final Violations violations;
-    private Volume inspected;
-
-    public HostDirectory(Supplier<Volume> visible, Violations violations) {
-        this.visible = visible;
-        this.violations = violations;
-        this.inspected = visible.get();
-    }
-
-    public Volume inspected() {
-        return inspected;
+/**
+ * Opens the real {@link DataDirectory} on a host, and checks that no crash has damaged or rolled back its identity.
+ *
+ * @param isIntact whether no fault has touched a member's data, and its cluster has not removed it
+ */
+public record HostDirectory(
+        MountPoint files, Simulation simulation, Violations violations, Predicate<MemberId> isIntact)
+        implements LocalDirectory.Source {
+    @Override
+    public DataDirectory open(boolean damaged) {
+        DataDirectory directory = DataDirectory.open(
+                files,
+                () -> Instant.EPOCH.plusNanos(simulation.nanoseconds()),
+                MountPoint.DATA,
+                Optional.empty(),
+                damaged);
+        Optional<MemberId> expected = files.visible()
+                .node()
+                .filter(SimulatedNode::hasPromised)
+                .map(SimulatedNode::id)
+                .filter(isIntact);
+        Optional<MemberId> found = directory
+                .identity()
+                .filter(identity -> identity.stage() != NodeIdentity.Stage.BEGUN)
+                .map(NodeIdentity::memberId);
+        if (damaged) {
+            violations.add("data directory: a crash has left data without a readable identity");
+        } else if (expected.isPresent() && !found.equals(expected)) {
+            violations.add("data directory: member " + expected.get() + " may have voted, but the identity is "
+                    + directory.identity());
+        }
+        return directory;
     }
 
     @Override
-    public Inspection inspect() {
-        inspected = visible.get();
-        return inspected.inspect();
-    }
-
-    @Override
-    public void requireMatchingSettings() {
-        // The plug-ins of a host never change.
-    }
-
-    @Override
-    public void requireReplaceable() {
-        // A simulated volume has room for any number of copies.
-    }
-
-    @Override
-    public void record(long clusterId, MemberId id) {
-        inspected.record(id);
-    }
-
-    @Override
-    public void setDataAside() {
-        inspected.clear();
-    }
-
-    @Override
-    public void markLost(String reason) {
-        inspected.markLost(Optional.of(reason));
-    }
-
-    @Override
-    public void clearLostMark() {
-        inspected.markLost(Optional.empty());
-    }
-
-    @Override
-    public void markConflict(String reason) {
-        violations.add("second cluster: " + reason);
+    public PluginNames plugins() {
+        return new PluginNames("simulated", "simulated", "simulated", Set.of());
     }
 }

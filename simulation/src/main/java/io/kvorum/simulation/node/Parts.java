@@ -147,6 +147,7 @@ public record Parts(
         return disk -> factories.computeIfAbsent(disk, first -> {
             RealFolder folder = new RealFolder(root.resolve(prefix + disks.incrementAndGet()), atCrash);
             disk.onDiscard(folder::discard);
+            disk.onDiscard(() -> factories.remove(disk));
             return create.apply(folder);
         });
     }

@@ -26,7 +26,6 @@ import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.export.Exporter;
 import io.kvorum.spi.export.ExporterContext;
-import io.kvorum.spi.peer.PeerContext;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -42,10 +41,12 @@ import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.FixedWalContext;
+import io.kvorum.tck.FixedPeerContext;
 import io.kvorum.tck.sim.SimulatedCrash;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
 import io.kvorum.tck.sim.disk.CrashLoss;
+import io.kvorum.tck.sim.disk.DiskObserver;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
 import io.kvorum.tck.sim.network.SimulatedNetwork;
 import io.kvorum.tck.sim.network.SimulatedPeerTransportFactory;
@@ -85,7 +86,8 @@ public final class SimulatedNode {
     private CheckpointFiles checkpoint = CheckpointFiles.inMemory();
     private CheckpointFile exportPositions = CheckpointFiles.inMemory().full();
     private SimulatedDisk disk;
-    private final Path directory;
+    private Path directory;
+    private Optional<HostedStart> hosted = Optional.empty();
     private final List<Runnable> endListeners = new ArrayList<>();
     private List<String> peerUrls;
     private String name;
@@ -152,6 +154,22 @@ public final class SimulatedNode {
         promised = false;
     }
 
+    /** Moves a new node to its host's disk, and discards the earlier member's files that are not on the volume. */
+    public void takeOver(SimulatedDisk hostDisk, Path memberDirectory) {
+        disk = hostDisk;
+        directory = memberDirectory;
+        disk.observe(new DiskObserver() {});
+        disk.discard();
+        files("wal", "storage", "consensus").forEach(disk::delete);
+    }
+
+    public void startNextIn(HostedStart start) {
+        hosted = Optional.of(start);
+        promised = start.hasPromised();
+        checkpoint = start.directory().checkpoint();
+        exportPositions = start.directory().exportPositions();
+    }
+
     private void replaceDisk() {
         disk.discard();
         checkpoint = CheckpointFiles.inMemory();
@@ -185,7 +203,7 @@ public final class SimulatedNode {
     }
 
     public DiskImage image() {
-        return new DiskImage(disk, files("wal", "storage", "consensus"));
+        return new DiskImage(disk, directory, files("wal", "storage", "consensus"));
     }
 
     /** Gives a node that is down the disk it had earlier. */
@@ -370,7 +388,9 @@ public final class SimulatedNode {
             end();
         });
         try {
-            startParts(forced ? new Bootstrap.ForceNew() : first ? firstBootstrap : new Bootstrap.Restart());
+            hosted.ifPresent(start -> Stream.of("storage", "wal", "consensus").forEach(start.directory()::of));
+            startParts(hosted.map(HostedStart::bootstrap)
+                    .orElse(forced ? new Bootstrap.ForceNew() : first ? firstBootstrap : new Bootstrap.Restart()));
             return true;
         } catch (SimulatedCrash crash) {
             runtime.crash();
@@ -400,7 +420,9 @@ public final class SimulatedNode {
         ConsensusFactory consensusFactory = consensusFactory();
         PeerTransport peers = parts.peers()
                 .apply(new SimulatedPeerTransportFactory(network)
-                        .create(Config.defaults(List.of()), new NodePeerContext(consensusFactory.name())));
+                        .create(
+                                Config.defaults(List.of()),
+                                new FixedPeerContext(runtime, id, CLUSTER_ID, consensusFactory.name(), peerUrls)));
         engine = new Engine(
                 engineConfig(),
                 runtime,
@@ -423,11 +445,14 @@ public final class SimulatedNode {
         engine.start(consensus);
         services = parts.services().apply(engine.services());
         peers.start();
-        engine.ready().thenRun(() -> {
-            ready = true;
-            born = true;
-            forced = false;
-        });
+        engine.ready()
+                .thenRun(() -> hosted.ifPresentOrElse(start -> start.recordStart(runtime, this::serve), this::serve));
+    }
+
+    private void serve() {
+        ready = true;
+        born = true;
+        forced = false;
     }
 
     private Config consensusConfig(ConsensusFactory factory) {
@@ -443,7 +468,9 @@ public final class SimulatedNode {
 
     /** Ends the present life without warning. */
     public void crash(CrashLoss loss) {
-        runtime.crash();
+        if (runtime != null) {
+            runtime.crash();
+        }
         powered = false;
         disk.crash(loss);
         end();
@@ -473,44 +500,6 @@ public final class SimulatedNode {
     private WalContext walContext() {
         return new FixedWalContext(runtime, directory.resolve("wal"), Engine.commandBytesMax(REQUEST_BYTES_MAX))
                 .withVolume(disk.volume());
-    }
-
-    private final class NodePeerContext implements PeerContext {
-        private final String consensus;
-
-        NodePeerContext(String consensus) {
-            this.consensus = consensus;
-        }
-
-        @Override
-        public NodeRuntime runtime() {
-            return runtime;
-        }
-
-        @Override
-        public MemberId memberId() {
-            return id;
-        }
-
-        @Override
-        public long clusterId() {
-            return CLUSTER_ID;
-        }
-
-        @Override
-        public String consensus() {
-            return consensus;
-        }
-
-        @Override
-        public List<String> listenUrls() {
-            return peerUrls;
-        }
-
-        @Override
-        public List<String> advertisedUrls() {
-            return peerUrls;
-        }
     }
 
     private final class NodeConsensusContext implements ConsensusContext {
@@ -546,6 +535,7 @@ public final class SimulatedNode {
 
         @Override
         public void beforeFirstPromise() {
+            hosted.ifPresent(HostedStart::beforeFirstPromise);
             promised = true;
         }
 

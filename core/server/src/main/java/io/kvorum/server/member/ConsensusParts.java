@@ -51,7 +51,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                 configuration.parts().wal().map(log -> opener(log, storage)),
                 Optional.of(peers).filter(used -> usesPeers()),
                 birth.identity().stage() != Stage.BEGUN,
-                this::noteFirstPromise);
+                () -> directory.beforeFirstPromise(birth.bootstrap()));
         // After a mount during startup, the identity, the storage and the log could be on different volumes.
         directory.requireInPlace();
         return part.call(() -> factory().create(configuration.of(part), context));
@@ -75,14 +75,6 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                 part.name(),
                 storage,
                 configuration.parts().storage().name());
-    }
-
-    /**
-     * A founder has its members in the log by now, and is started like any other member the next time (C62). Who joins knows
-     * them from others, and may have to ask again.
-     */
-    private void noteFirstPromise() {
-        directory.reach(birth.bootstrap() instanceof Bootstrap.Join ? Stage.PROMISED : Stage.STARTED);
     }
 
     /** Whom this member must reach when it has come as far as this membership. */

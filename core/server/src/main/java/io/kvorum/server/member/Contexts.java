@@ -2,7 +2,6 @@ package io.kvorum.server.member;
 
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Configuration.ChosenParts;
-import io.kvorum.server.directory.NewerData;
 import io.kvorum.server.plugin.Misfit;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;

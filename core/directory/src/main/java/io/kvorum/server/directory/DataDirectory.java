@@ -5,6 +5,7 @@ import io.kvorum.server.directory.FormerLayout.Step;
 import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.DataLossException;
+import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeDecorator;
 import io.kvorum.spi.volume.VolumeFullException;
@@ -203,6 +204,11 @@ public final class DataDirectory implements AutoCloseable {
         if (present.stage().compareTo(stage) < 0) {
             write(present.at(stage));
         }
+    }
+
+    /** A founder's log holds the membership by now, so its next start is a restart (C62). A joining member may have to ask again. */
+    public void beforeFirstPromise(Bootstrap bootstrap) {
+        reach(bootstrap instanceof Bootstrap.Join ? Stage.PROMISED : Stage.STARTED);
     }
 
     /** Keeps durably that a snapshot is restored here: until {@link #endRestoration} no member may start with what is there. */

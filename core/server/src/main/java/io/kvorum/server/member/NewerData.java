@@ -1,6 +1,7 @@
-package io.kvorum.server.directory;
+package io.kvorum.server.member;
 
 import io.kvorum.server.config.Release;
+import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.spi.NewerDataException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>kvorum-server</artifactId>
   <name>Kvorum server</name>
-  <description>Settings, cluster bootstrap, the data directory, the runtime and plug-in loading.</description>
+  <description>Settings, cluster bootstrap, the runtime and plug-in loading.</description>
 
   <properties>
     <kvorum.module.name>io.kvorum.server.core</kvorum.module.name>

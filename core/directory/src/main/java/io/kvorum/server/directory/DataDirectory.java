@@ -240,13 +240,24 @@ public final class DataDirectory implements AutoCloseable {
         mark(places.lost(), reason);
     }
 
-    private void mark(Path file, String text) {
-        access(() -> places.update(file, text));
+    private void mark(Path file, String reason) {
+        access(() -> {
+            try {
+                places.update(file, reason);
+            } catch (VolumeFullException full) {
+                // An empty file needs no data block.
+                places.update(file, "");
+            }
+        });
+    }
+
+    private Optional<String> reasonIn(Path mark) {
+        return textOf(mark).map(text -> text.isEmpty() ? "the disk was too full to record the reason" : text);
     }
 
     /** The reason given to {@link #markLost}. */
     public Optional<String> lostMark() {
-        return textOf(places.lost());
+        return reasonIn(places.lost());
     }
 
     private Optional<String> textOf(Path file) {
@@ -264,7 +275,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** @throws ComponentException after {@link #markConflict}, until an operator deletes the mark */
     public void requireNoConflict() {
-        Optional<String> reason = textOf(places.conflict());
+        Optional<String> reason = reasonIn(places.conflict());
         if (reason.isPresent()) {
             throw new ComponentException(places.conflict() + " exists: " + reason.get());
         }
@@ -373,11 +384,10 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Records {@code --wal-dir}, so that a later start can tell a wrong setting from a lost log. */
     public void noteWalDirectory() {
-        Optional<String> location =
-                walDirectory.map(path -> path.toAbsolutePath().toString());
-        if (!location.equals(textOf(places.walLocation()))) {
-            location.ifPresentOrElse(path -> mark(places.walLocation(), path), () -> delete(places.walLocation()));
-        }
+        walDirectory.ifPresentOrElse(
+                path -> access(() -> places.update(
+                        places.walLocation(), path.toAbsolutePath().toString())),
+                () -> delete(places.walLocation()));
     }
 
     /** @throws ComponentException if the member last served with another {@code --wal-dir}, which still has files */

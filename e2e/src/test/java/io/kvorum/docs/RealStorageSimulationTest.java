@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.simulation.ClusterRun;
+import io.kvorum.simulation.Coverage;
 import io.kvorum.simulation.DefaultParts;
 import io.kvorum.simulation.SimulationSettings;
 import io.kvorum.simulation.SingleMemberRun;
@@ -77,6 +78,25 @@ final class RealStorageSimulationTest {
         assertThat(LongStream.rangeClosed(1, 8)
                         .anyMatch(seed -> !run(seed, unsynced).violations().isEmpty()))
                 .isTrue();
+    }
+
+    @Test
+    void membersAreReplacedWithTheRealDirectoryLogAndStorageOnOneDisk() {
+        SimulationSettings settings = SimulationSettings.of(3, ShippedParts.on(UnaryOperator.identity()))
+                .withSelfHealing()
+                .withDuration(Duration.ofMinutes(1))
+                .withFaultPause(Duration.ofSeconds(4))
+                .withClientPause(5_000);
+        Coverage coverage = new Coverage();
+        for (long seed = 1; seed <= 8 * Long.getLong("kvorum.sim.times", 1); seed++) {
+            ClusterRun.Result result = new ClusterRun(seed, settings).run();
+            assertThat(result.violations())
+                    .as("seed %d:%n%s", seed, result.trace())
+                    .isEmpty();
+            coverage.addAll(result.coverage());
+        }
+        assertThat(List.of("members replaced", "full volumes", "crashes while writing the data directory"))
+                .allMatch(event -> coverage.of(event) > 0);
     }
 
     private static ClusterRun.Result run(long seed, UnaryOperator<Volume> change) {

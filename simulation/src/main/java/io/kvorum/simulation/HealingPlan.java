@@ -46,6 +46,7 @@ final class HealingPlan {
     private static final int EMPTIED_MAJORITY_ONE_IN = 4;
     private static final int EMPTIED_MAJORITY_ATTEMPTS = 8;
     private static final int GROWTH_ONE_IN = 3;
+    private static final int LATE_MOUNT_ATTEMPTS = 4;
     private static final int OUTDATED_FLAGS_ONE_IN = 3;
 
     private final RandomGenerator random;
@@ -85,6 +86,11 @@ final class HealingPlan {
         }
         if (random.nextInt(GROWTH_ONE_IN) == 0) {
             plan.events.add(0, GROWTH);
+            // Late mounts tempt a sole founder to found again. They too need a fully healthy cluster.
+            for (int attempt = 0; attempt < LATE_MOUNT_ATTEMPTS; attempt++) {
+                plan.events.add(new Event(
+                        plan.upTo(duration), new Fault.Healing(Kind.LATE_MOUNTS, plan.host(), Duration.ofSeconds(20))));
+            }
         }
         plan.events.sort(Comparator.comparing(Event::at));
         return new FaultPlan(plan.events);

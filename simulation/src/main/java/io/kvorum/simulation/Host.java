@@ -99,7 +99,8 @@ final class Host {
     }
 
     CrashLoss drawLoss() {
-        return CrashLoss.values()[random.nextInt(CrashLoss.values().length)];
+        List<CrashLoss> losses = List.of(CrashLoss.values());
+        return losses.get(random.nextInt(losses.size()));
     }
 
     boolean isMounted() {

@@ -16,8 +16,8 @@ import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.peer.PeerChannel;
 import io.kvorum.spi.peer.PeerTarget;
-import io.kvorum.spi.volume.VolumeFile;
-import io.kvorum.spi.volume.VolumeFileDecorator;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -77,24 +77,9 @@ final class PlantedHealingBugs {
                         PlantedHealingBugs::staysBelowMountPoint,
                         "second cluster",
                         60),
-                new Bug(
-                        "the identity file is not synced",
-                        DefaultParts.raft(),
-                        PlantedHealingBugs::withoutFileSync,
-                        "data directory",
-                        20),
-                new Bug(
-                        "the name of the identity file is not synced",
-                        DefaultParts.raft(),
-                        host -> withoutSyncOf(MountPoint.DATA.resolve("member"), host),
-                        "data directory",
-                        20),
-                new Bug(
-                        "the name of a new data directory is not synced",
-                        DefaultParts.raft(),
-                        host -> withoutSyncOf(MountPoint.DATA.getParent(), host),
-                        "data directory",
-                        20),
+                withoutSyncOf(MountPoint.DATA.resolve("member/kvorum.identity.draft")),
+                withoutSyncOf(MountPoint.DATA.resolve("member")),
+                withoutSyncOf(MountPoint.DATA.getParent()),
                 new Bug("the leader does not call back", calls(PlantedHealingBugs::noCallBack), "removal", 40),
                 new Bug(
                         "a learner is promoted at once",
@@ -115,27 +100,14 @@ final class PlantedHealingBugs {
         return new MountPoint(() -> below && first.node().isEmpty() ? first : host.visibleVolume());
     }
 
-    private static MountPoint withoutFileSync(Host host) {
-        return new MountPoint(host::visibleVolume) {
+    private static Bug withoutSyncOf(Path skipped) {
+        Function<Host, MountPoint> files = host -> new MountPoint(host::visibleVolume) {
             @Override
-            public VolumeFile open(Path path, Mode mode) throws IOException {
-                return new VolumeFileDecorator(super.open(path, mode)) {
-                    @Override
-                    public void sync() {}
-                };
+            protected Volume checked() {
+                return Volumes.withoutSyncs(super.checked(), skipped::equals);
             }
         };
-    }
-
-    private static MountPoint withoutSyncOf(Path skipped, Host host) {
-        return new MountPoint(host::visibleVolume) {
-            @Override
-            public void syncDirectory(Path path) throws IOException {
-                if (!path.equals(skipped)) {
-                    super.syncDirectory(path);
-                }
-            }
-        };
+        return new Bug(skipped + " is not synced", DefaultParts.raft(), files, "data directory", 20);
     }
 
     private interface Caller {

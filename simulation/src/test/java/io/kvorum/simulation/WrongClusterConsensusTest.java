@@ -100,7 +100,8 @@ class WrongClusterConsensusTest {
 
     @Test
     void eachTestOfTheContractIsProvenByAFlaw() {
-        List<String> tests = Stream.of(FixedMembershipContract.class, ClusterConsensusContract.class.getSuperclass())
+        List<String> tests = Stream.of(
+                        FixedMembershipContract.class.getSuperclass(), ClusterConsensusContract.class.getSuperclass())
                 .flatMap(contract -> Arrays.stream(contract.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))
                 .map(Method::getName)

@@ -5,9 +5,16 @@ import io.kvorum.spi.consensus.ConsensusFactory;
 
 /** The tests of {@link FixedMembershipContract}, and those of adding, promoting, removing and moving members. */
 public abstract class ClusterConsensusContract extends ClusterMembershipContract {
-    @Override
+
+    /** The part under test. */
     protected abstract ConsensusFactory factory();
 
-    @Override
+    /** Its settings: such that a log of some hundred entries behind what is durable is released. */
     protected abstract Config config(ConsensusFactory factory);
+
+    @Override
+    void begin(long worldSeed) {
+        ConsensusFactory factory = factory();
+        createCluster(worldSeed, factory, config(factory));
+    }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The membership tests of {@link ClusterConsensusContract}. */
-abstract class ClusterMembershipContract extends FixedMembershipContract {
+abstract class ClusterMembershipContract extends ClusterReplicationContract {
 
     @Test
     void required_membership_oneBecomesThree() {

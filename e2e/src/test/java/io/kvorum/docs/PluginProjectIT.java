@@ -136,7 +136,7 @@ final class PluginProjectIT {
 
         assertThat(output)
                 .contains("in com.example.MyContractTest", "in com.example.MySimulationTest")
-                .contains("rules: passed", "simulation: passed", "performance: passed")
+                .contains("rules: passed", "1 of 1 simulated runs passed", "Too few seeds", "performance: passed")
                 .doesNotContain("DEBUG io.grpc");
         assertThat(project.resolve("target/report.html"))
                 .content(UTF_8)
@@ -149,25 +149,45 @@ final class PluginProjectIT {
         build.run(0, project, "validate", "-Pcompare");
         assertThat(project.resolve("target/report.json")).doesNotExist();
 
+        // Without checksums and without the hook that would show it, no test fails.
+        replace(project.resolve("src/main/java/com/example/RowFile.java"), "checksum.getValue()", "0");
+        replace(
+                project.resolve("src/test/java/com/example/MyContractTest.java"),
+                "@Override\n    protected boolean damage",
+                "boolean unused");
+        assertThat(report(1, project, "--checks=rules", "-Dtest=MyContractTest#*sto8*"))
+                .contains("INCOMPLETE", "was skipped: the test class provides no way to damage a row");
+
         // A missing sync fails the project's own tests, and real power cuts confirm it.
         replace(project.resolve("src/main/java/com/example/RowFile.java"), "draft.sync();", "");
         assertThat(build.run(1, project, "test", "-Dtest=MyContractTest#*whatWasFlushed*"))
                 .contains("check for a missing sync");
         BenchmarkTool.assumePowerCuts();
-        assertThat(report(1, project, "--checks=power-cuts --cuts=20 --seed=1"))
+        assertThat(report(1, project, "--checks=power-cuts --cuts=20 --seed=1", "-DskipTests"))
                 .contains("FAILED: these checks found a fault: power-cuts.")
                 .containsPattern("the acknowledged \\w+ of key key-\\d+ at revision \\d+ is lost");
     }
 
-    private static String report(int status, Path project, String options) throws IOException, InterruptedException {
-        return build.run(
-                status,
-                project,
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aConsensusThatCommitsAloneFailsWithADiagram() throws Exception {
+        Path project = project("consensus");
+        String settings = "-Dcompare.settings=--consensus=mine --consensus-mine-phase2-quorum=1";
+        assertThat(report(1, project, "--checks=simulation,protocol", settings, "-DskipTests", "-Dseeds=20"))
+                .contains("FAILED: these checks found a fault: simulation.", "mine on 3 members fails with seed");
+        assertThat(project.resolve("target/report.html")).content(UTF_8).contains("<svg", "Beside Raft");
+    }
+
+    private static String report(int status, Path project, String options, String... properties)
+            throws IOException, InterruptedException {
+        Stream<String> usual = Stream.of(
                 "verify",
                 "-Pcompare",
                 "-Dseeds=1",
                 "-DargLine=-XX:TieredStopAtLevel=1",
                 "-Dcompare.options=" + options);
+        return build.run(
+                status, project, Stream.concat(usual, Stream.of(properties)).toArray(String[]::new));
     }
 
     private static String command(String point) {

@@ -97,7 +97,7 @@ final class CutSeries implements AutoCloseable {
             case SNAPSHOT -> {
                 cluster.verify("its start");
                 snapshots += cluster.catchUpFollower() ? 1 : 0;
-                // Without load, because the next flush would make up for a sync that the installation omitted.
+                // Without load, because a later flush might make up for a sync that the installation omitted.
                 cutPower();
             }
         }

@@ -13,8 +13,7 @@ import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.Volume;
-import io.kvorum.spi.volume.VolumeDecorator;
-import java.io.IOException;
+import io.kvorum.spi.volume.Volumes;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class FaultyStoragePlugin implements KvorumPlugin {
             NodeRuntime runtime, Path directory, Volume volume, List<Keyspace> keyspaces, long valueBytesRequired)
             implements StorageContext {}
 
-    /** Renames an installed snapshot into place without syncing the directory. Its flushes are correct. */
+    /** Disables syncs to install a snapshot, and never enables them again, so the flush that follows does not save it either. */
     private static final class UnsyncedInstall extends StorageDecorator {
         private final AtomicBoolean installing;
 
@@ -65,14 +64,7 @@ public final class FaultyStoragePlugin implements KvorumPlugin {
 
         static StorageBackend open(StorageContext context) {
             AtomicBoolean installing = new AtomicBoolean();
-            Volume volume = new VolumeDecorator(context.volume()) {
-                @Override
-                public void syncDirectory(Path directory) throws IOException {
-                    if (!installing.get()) {
-                        super.syncDirectory(directory);
-                    }
-                }
-            };
+            Volume volume = Volumes.withoutSyncs(context.volume(), path -> installing.get());
             return new UnsyncedInstall(
                     example(new Context(
                             context.runtime(),
@@ -89,7 +81,6 @@ public final class FaultyStoragePlugin implements KvorumPlugin {
             return () -> {
                 installing.set(true);
                 loaded.install();
-                installing.set(false);
             };
         }
     }

@@ -79,6 +79,10 @@ record TestResult(String className, String method, String seed, Status status, S
 
     private static TestResult of(Element test) {
         String className = test.getAttribute("classname");
+        if (className.startsWith("io.kvorum.tck.")) {
+            // jqwik names the class that declares an inherited test.
+            className = ((Element) test.getParentNode()).getAttribute("name");
+        }
         // jqwik shows underscores as spaces, and JUnit appends the parameters.
         String method = test.getAttribute("name").replaceFirst("[(\\[].*", "").replace(' ', '_');
         String seed = SEED.matcher(test.getTextContent())

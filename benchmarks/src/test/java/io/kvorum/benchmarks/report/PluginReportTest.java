@@ -115,6 +115,15 @@ final class PluginReportTest {
     }
 
     @Test
+    void anInheritedPropertyCountsForTheClassThatRanIt() throws IOException {
+        String results = PASSED.replaceFirst(
+                "'[^']*' name='required_sto2_random",
+                "'io.kvorum.tck.storage.StorageBackendContract' name='required sto2 random");
+        assertThat(results).isNotEqualTo(PASSED);
+        assertThat(report(results, MINE, "--checks=rules")).isZero();
+    }
+
+    @Test
     void theSettingsMustSelectThePlugin() throws IOException {
         assertGap("No plug-in of this project is selected", PASSED, "mine=--wal=file", "--checks=rules");
         assertGap("No plug-in of this project is selected", PASSED, MINE + " --storage=mapdb", "--checks=rules");
@@ -242,7 +251,9 @@ final class PluginReportTest {
     }
 
     private int report(String testCases, String... arguments) throws IOException {
-        Files.writeString(directory.resolve("TEST-mine.xml"), "<testsuite>" + testCases + "</testsuite>");
+        Files.writeString(
+                directory.resolve("TEST-mine.xml"),
+                "<testsuite name='" + SamplePlugin.Contract.class.getName() + "'>" + testCases + "</testsuite>");
         Stream<String> fixed = Stream.of(
                 "--launcher=" + directory.resolve("kvorum"),
                 "--test-reports=" + directory,

@@ -150,13 +150,17 @@ final class PluginProjectIT {
         assertThat(project.resolve("target/report.json")).doesNotExist();
 
         // Without checksums and without the hook that would show it, no test fails.
-        replace(project.resolve("src/main/java/com/example/RowFile.java"), "checksum.getValue()", "0");
+        replace(
+                project.resolve("src/main/java/com/example/RowFile.java"),
+                "checksum.getValue()",
+                "0 * checksum.getValue()");
         replace(
                 project.resolve("src/test/java/com/example/MyContractTest.java"),
                 "@Override\n    protected boolean damage",
                 "boolean unused");
         assertThat(report(1, project, "--checks=rules", "-Dtest=MyContractTest#*sto8*"))
                 .contains("INCOMPLETE", "was skipped: the test class provides no way to damage a row");
+        replace(project.resolve("src/main/java/com/example/RowFile.java"), "0 * checksum", "checksum");
 
         // A missing sync fails the project's own tests, and real power cuts confirm it.
         replace(project.resolve("src/main/java/com/example/RowFile.java"), "draft.sync();", "");

@@ -34,7 +34,7 @@ public final class MessageRules implements MessageHandler {
     /**
      * Checks a message that has arrived. Any thread.
      *
-     * @throws ImplausibleMessageException if it breaks a rule
+     * @throws io.kvorum.replication.message.ImplausibleMessageException if it breaks a rule
      */
     public static void check(MemberId from, PeerMessage message) {
         MessageChecks.check(message);

@@ -18,7 +18,8 @@ public final class SpaceTimeDiagram {
     private static final int TEXT_WIDTH = 700;
     private static final int LINE_CHARACTERS = 100;
     private static final int ID_CHARACTERS = 8;
-    private static final Pattern LINE = Pattern.compile(".{1,%1$d}(\\s|$)|.{%1$d}".formatted(LINE_CHARACTERS));
+    private static final Pattern LINE =
+            Pattern.compile(String.format(Locale.ROOT, ".{1,%1$d}(\\s|$)|.{%1$d}", LINE_CHARACTERS));
     private static final String BLACK = "#1f2328";
     private static final String GREY = "#6e7781";
     private static final String BLUE = "#0550ae";

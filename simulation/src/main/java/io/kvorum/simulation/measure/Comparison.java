@@ -95,7 +95,9 @@ public record Comparison(List<String> columns, List<Row> rows) {
     }
 
     private static String line(int width, String name, List<String> cells) {
-        return String.format("| %-" + width + "s |", name)
-                + cells.stream().map(" %11s |"::formatted).collect(Collectors.joining()) + "\n";
+        return String.format(Locale.ROOT, "| %-" + width + "s |", name)
+                + cells.stream()
+                        .map(cell -> String.format(Locale.ROOT, " %11s |", cell))
+                        .collect(Collectors.joining()) + "\n";
     }
 }

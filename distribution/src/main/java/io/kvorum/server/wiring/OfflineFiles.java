@@ -19,7 +19,6 @@ import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.plugin.Part;
-import io.kvorum.simulation.history.Access;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.NewerDataException;

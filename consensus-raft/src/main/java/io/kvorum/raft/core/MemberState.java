@@ -172,14 +172,8 @@ final class MemberState extends Replica {
      * ever will, and their clients need not wait in vain (CON-4).
      */
     void refuseLate(MemberId from, PeerMessage.ForwardedProposals proposals) {
-        if (proposals.term() == ledTerm) {
-            refuseNew(from, proposals);
-        }
-    }
-
-    /** Nobody here takes these commands, unless they were let through before. */
-    void refuseNew(MemberId from, PeerMessage.ForwardedProposals proposals) {
-        if (forwardGate.isNew(from, proposals)) {
+        // After a restart, the member no longer knows which commands it appended.
+        if (proposals.term() == ledTerm && forwardGate.isNew(from, proposals)) {
             outbox().send(
                             from,
                             new PeerMessage.ProposalsRefused(

@@ -142,7 +142,7 @@ abstract sealed class Role implements MessageHandler permits Follower, Campaigne
 
     @Override
     public void onForwardedProposals(MemberId from, PeerMessage.ForwardedProposals proposals) {
-        member.refuseNew(from, proposals);
+        member.refuseLate(from, proposals);
     }
 
     @Override

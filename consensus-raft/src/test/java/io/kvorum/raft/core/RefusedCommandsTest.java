@@ -74,6 +74,24 @@ final class RefusedCommandsTest {
         assertThat(settle()).isEmpty();
     }
 
+    /** The sender would propose a refused command again, although the original may commit. */
+    @Test
+    void con4_aRestartedLeaderDoesNotRefuseWhatItMayHaveAppended() {
+        Membership both = new Membership(
+                List.of(new Member(SELF, List.of(), false), new Member(OTHER, List.of(), false)), List.of());
+        RaftCore restarted = new RaftCore(
+                CoreSettings.standard(ELECTION_TICKS, false, false),
+                SELF,
+                2,
+                new SplittableRandom(1),
+                new RecoveredState(new HardState(2, Optional.of(SELF), 3), new TermRuns(3, 2), List.of(), 3, both));
+        restarted.start();
+        ForwardedCommand command = new ForwardedCommand(ProposalKind.CLIENT, Bytes.utf8("duplicate"));
+        restarted.receive(OTHER, new PeerMessage.ForwardedProposals(2, 9, 5, List.of(command)));
+
+        assertThat(restarted.takeReady(true, 100).orElseThrow().messages()).isEmpty();
+    }
+
     /** A refusal is as true when the next one leads. */
     @Test
     void con4_aRefusalOfTheLeaderBeforeIsHeardAndOneOfAStrangerIsNot() {

@@ -3,6 +3,7 @@ package io.kvorum.spi.volume;
 import io.kvorum.spi.Experimental;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -112,7 +113,7 @@ public final class Volumes {
         }
     }
 
-    /** Creates a directory and its parents unless they exist, and makes their names durable. */
+    /** Creates a directory and its parents unless they exist, and makes their names durable, except in an unreadable parent. */
     public static void createDirectoryDurably(Volume volume, Path directory) throws IOException {
         Path parent = parent(directory);
         boolean existed = volume.isDirectory(directory);
@@ -125,7 +126,7 @@ public final class Volumes {
             volume.syncDirectory(parent);
         } catch (IOException failure) {
             // The parent of a directory that the operator provided may be unreadable, or on a read-only file system.
-            if (!existed) {
+            if (!existed && !(failure instanceof AccessDeniedException)) {
                 throw failure;
             }
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeDecorator;
 import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.spi.volume.Volumes;
@@ -13,6 +14,7 @@ import io.kvorum.tck.sim.Simulation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +100,18 @@ final class VolumeTest {
         }
         volume.delete(path);
         assertThat(volume.usableBytes(directory)).isEqualTo(4096);
+    }
+
+    @Test
+    void aDirectoryCanBeCreatedInAnUnreadableParent() throws IOException {
+        Volume volume = new VolumeDecorator(disk.volume()) {
+            @Override
+            public void syncDirectory(Path parent) throws IOException {
+                throw new AccessDeniedException(parent.toString());
+            }
+        };
+        Volumes.createDirectoryDurably(volume, directory);
+        assertThat(volume.isDirectory(directory)).isTrue();
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.kvorum.storage.mapdb.rescue.MapDbRescue;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.value.ValueRescue;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -76,8 +77,12 @@ final class MapDbStorageFactory implements StorageFactory {
         } catch (StorageFileDamage damage) {
             throw new StorageCorruptionException(damage.getMessage(), damage);
         } catch (IOException failed) {
+            String advice = failed instanceof AccessDeniedException
+                    ? ": permission denied; make the member's user the owner of all files there"
+                    : "";
             throw new ComponentException(
-                    "storage mapdb cannot be opened in " + context.directory() + ": " + failed.getMessage(), failed);
+                    "storage mapdb cannot be opened in " + context.directory() + ": " + failed.getMessage() + advice,
+                    failed);
         }
     }
 }

@@ -3,7 +3,12 @@ rem The command-line client for Kvorum and etcd; see "kvorumctl help".
 setlocal DisableDelayedExpansion
 for %%d in ("%~dp0..") do set "_kv_home=%%~fd"
 set "_kv_java=java"
-if exist "%JAVA_HOME%\bin\java.exe" set "_kv_java=%JAVA_HOME%\bin\java.exe"
+if not defined JAVA_HOME goto run
+set "_kv_java=%JAVA_HOME:"=%\bin\java.exe"
+if exist "%_kv_java%" goto run
+echo kvorumctl: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
+set "_kv_java=java"
+:run
 
 "%_kv_java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djdk.console=java.base ^
   %KVORUMCTL_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.ctl.Main kvorumctl %*

@@ -3,7 +3,12 @@ rem Works on snapshot files and on the data directories of stopped members; see 
 setlocal DisableDelayedExpansion
 for %%d in ("%~dp0..") do set "_kv_home=%%~fd"
 set "_kv_java=java"
-if exist "%JAVA_HOME%\bin\java.exe" set "_kv_java=%JAVA_HOME%\bin\java.exe"
+if not defined JAVA_HOME goto run
+set "_kv_java=%JAVA_HOME:"=%\bin\java.exe"
+if exist "%_kv_java%" goto run
+echo kvorumutl: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
+set "_kv_java=java"
+:run
 
 "%_kv_java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djdk.console=java.base ^
   --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED ^

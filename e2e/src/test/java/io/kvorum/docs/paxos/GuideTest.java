@@ -94,6 +94,13 @@ final class GuideTest {
     }
 
     private static Parts quorums(String phase1, String phase2) {
-        return Parts.of(new PaxosPlugin.Factory(), Map.of("phase1-quorum", phase1, "phase2-quorum", phase2));
+        // The name seeds the election timeouts, so it must be the generated project's.
+        ConsensusFactory mine = new PaxosPlugin.Factory() {
+            @Override
+            public String name() {
+                return "mine";
+            }
+        };
+        return Parts.of(mine, Map.of("phase1-quorum", phase1, "phase2-quorum", phase2));
     }
 }

@@ -33,7 +33,7 @@ public final class PaxosPlugin implements KvorumPlugin {
         return List.of(new Factory());
     }
 
-    static final class Factory implements ConsensusFactory {
+    static class Factory implements ConsensusFactory {
         private static final RecordCodec CODEC = new RecordCodec(PaxosMessage.class);
 
         @Override

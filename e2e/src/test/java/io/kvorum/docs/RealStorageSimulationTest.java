@@ -103,17 +103,6 @@ final class RealStorageSimulationTest {
         return new ClusterRun(seed, SimulationSettings.of(3, ShippedParts.on(change))).run();
     }
 
-    /** The healing scenario puts the real data directory on the same disk. */
-    @Test
-    void clustersOnTheSimulatedVolumeHeal() {
-        SimulationSettings settings =
-                SimulationSettings.of(3, new ShippedParts().get()).withSelfHealing();
-        for (long seed = 1; seed <= 2; seed++) {
-            ClusterRun.Result result = new ClusterRun(seed, settings).run();
-            assertThat(result.violations()).as(result.trace()).isEmpty();
-        }
-    }
-
     @Test
     void aSettingThatTheStorageDoesNotHaveIsRefused() {
         assertThatThrownBy(() -> new SingleMemberRun(

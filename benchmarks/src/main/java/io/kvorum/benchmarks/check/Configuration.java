@@ -32,7 +32,7 @@ public record Configuration(
         String refusals = print(command.withArguments("--wal-dir={dir}-wal", "--peer-transport=grpc"));
         return new Configuration(
                 settings,
-                settings.isEmpty() ? Optional.of(printed.strip()) : Optional.empty(),
+                settings.isEmpty() ? Optional.of(printed.split("(?im)^usage", 2)[0].strip()) : Optional.empty(),
                 !refusals.contains("does not use a write-ahead log"),
                 !refusals.contains("does not use a peer transport"));
     }

@@ -181,7 +181,9 @@ public final class PluginReport implements Callable<Integer> {
                         true));
             }
         }
-        if (project != null && project.selected(subject).findAny().isEmpty()) {
+        boolean accepted = subject.configurations().values().stream()
+                .allMatch(configuration -> configuration.error().isEmpty());
+        if (accepted && project != null && project.selected(subject).findAny().isEmpty()) {
             gaps.add(new Gap("No plug-in of this project is selected; check compare.settings and META-INF/services."));
         }
         return gaps;

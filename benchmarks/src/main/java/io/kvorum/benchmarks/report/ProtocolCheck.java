@@ -40,6 +40,10 @@ record ProtocolCheck(Project project, @Nullable Path scenarioFile) implements Ch
         for (SimulatedConsensus consensus : SimulatedConsensus.of(project, subject, gaps)) {
             Scenario scenario =
                     scenarioFile == null ? Scenario.threeSites(consensus.members()) : Scenario.read(scenarioFile);
+            if (scenario.members() != consensus.members()) {
+                gaps.add(new Gap("The scenario has " + scenario.members() + " members, but safety is checked on "
+                        + consensus.members() + "; make --members match it."));
+            }
             String name = consensus.candidate().name();
             Comparison comparison = Comparison.withRaft(scenario, name, consensus.parts(Map.of()));
             progress.accept(scenario.members() + " members\n" + comparison.toMarkdown());

@@ -128,6 +128,7 @@ final class PluginReportTest {
         assertGap("No plug-in of this project is selected", PASSED, "mine=--wal=file", "--checks=rules");
         assertGap("No plug-in of this project is selected", PASSED, MINE + " --storage=mapdb", "--checks=rules");
         assertGap("unknown flag --typo", PASSED, MINE + " --typo", "--checks=rules");
+        assertThat(console.toString()).doesNotContain("No plug-in");
     }
 
     @ParameterizedTest
@@ -166,6 +167,18 @@ final class PluginReportTest {
         assertThat(page())
                 .contains("1 of 1 simulated runs passed", "Too few members", "Beside Raft", "rtt a b 50 ms")
                 .doesNotContain("<svg");
+    }
+
+    @Test
+    void aScenarioMustHaveTheSizeOfTheCheckedCluster() throws IOException {
+        Path scenario = Files.writeString(directory.resolve("sites.txt"), "Site A 4");
+
+        assertGap(
+                "The scenario has 4 members, but safety is checked on 3",
+                "",
+                "mine=--consensus=tuned",
+                "--checks=protocol",
+                "--scenario=" + scenario);
     }
 
     @Test

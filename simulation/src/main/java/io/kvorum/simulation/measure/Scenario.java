@@ -2,6 +2,7 @@ package io.kvorum.simulation.measure;
 
 import io.kvorum.spi.Experimental;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class Scenario {
         for (int i = 0; i < lines.size(); i++) {
             String statement = lines.get(i).replaceFirst("#.*", "").strip().replaceAll("\\s+", " ");
             try {
-                add(statement);
+                add(statement.toLowerCase(Locale.ROOT));
             } catch (IllegalArgumentException invalid) {
                 throw new IllegalArgumentException(
                         source + ", line " + (i + 1) + " (" + statement + "): " + invalid.getMessage());
@@ -78,6 +79,8 @@ public final class Scenario {
     public static Scenario read(Path file) {
         try {
             return new Scenario(file.toString(), Files.readString(file));
+        } catch (CharacterCodingException encoding) {
+            throw new IllegalArgumentException("cannot read the scenario " + file + "; save it as UTF-8", encoding);
         } catch (IOException failure) {
             throw new IllegalArgumentException("cannot read the scenario " + file + ": " + failure, failure);
         }

@@ -9,6 +9,8 @@ import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalFailedException;
 import io.kvorum.spi.wal.WriteAheadLog;
 import io.kvorum.tck.FixedWalContext;
+import io.kvorum.tck.sim.SimulatedRuntime;
+import io.kvorum.tck.sim.Simulation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,8 +20,9 @@ final class ExampleLogTest {
     @Test
     void aFailedReadThrowsWalFailedException(@TempDir Path directory) {
         WalFactory factory = new SingleFilePlugin().walFactories().get(0);
+        SimulatedRuntime runtime = new SimulatedRuntime(new Simulation(1), "log", directory);
         try (WriteAheadLog log = factory.create(
-                        Config.defaults(factory.configKeys()), new FixedWalContext(null, directory, 1))
+                        Config.defaults(factory.configKeys()), new FixedWalContext(runtime, directory, 1))
                 .open((lsn, type, payload) -> {})) {
             log.append((byte) 1, Bytes.utf8("record"));
 

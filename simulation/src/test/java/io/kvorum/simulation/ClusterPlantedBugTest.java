@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -14,6 +15,16 @@ class ClusterPlantedBugTest {
     @MethodSource("bugs")
     void aPlantedBugIsFound(PlantedBugs.Bug bug) {
         assertThat(seedsNeeded(bug)).as("seeds until it was found").isLessThanOrEqualTo(bug.seeds());
+    }
+
+    @Test
+    void correctMembersSurviveContestedElections() {
+        SimulationSettings settings = SimulationSettings.of(3, PlantedBugs.withContestedElections());
+        for (int seed = 1; seed <= 20; seed++) {
+            assertThat(new ClusterRun(seed, settings).run().violations())
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
     }
 
     static List<PlantedBugs.Bug> bugs() {

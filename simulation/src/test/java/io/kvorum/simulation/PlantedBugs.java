@@ -22,8 +22,10 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -90,6 +92,13 @@ final class PlantedBugs {
                 seeds);
     }
 
+    /** Pre-votes let only one candidate run in almost every term, so a member rarely has to refuse a vote. */
+    static Parts withContestedElections() {
+        Map<String, String> settings = new TreeMap<>(DefaultParts.raft().consensusSettings());
+        settings.put("pre-vote", "false");
+        return DefaultParts.raft().withConsensusSettings(settings);
+    }
+
     private static List<Bug> ofElections() {
         return List.of(
                 underElections(
@@ -100,7 +109,7 @@ final class PlantedBugs {
                         "a term is forgotten in a restart", () -> WrongParts.replay(PlantedBugs::forgetTerms), 300),
                 bug(
                         "a member votes for everybody who asks in a term",
-                        DefaultParts.raft()
+                        withContestedElections()
                                 .withPeers(peers -> WrongMessages.outgoing(
                                         peers, WrongMessages.VOTE_RESPONSE, message -> message.put(FIELDS, (byte) 1))),
                         50),

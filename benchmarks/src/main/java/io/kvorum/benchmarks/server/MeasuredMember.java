@@ -97,7 +97,7 @@ public final class MeasuredMember {
     public String exitReason() {
         List<String> lines = log().lines().toList();
         String message = lines.stream()
-                .filter(line -> line.matches("kvorum: .*|.*ERROR.*|# [CVvJj] .*"))
+                .filter(line -> line.matches("kvorum: .*|Exception in thread .*|.*ERROR.*|# [CVvJj] .*"))
                 .reduce((earlier, later) -> later)
                 .orElse(lines.isEmpty() ? "it printed nothing" : lines.get(lines.size() - 1));
         return name + " exited with status " + process.exitValue() + ": " + message;

@@ -209,10 +209,12 @@ public final class MeasuredServer implements AutoCloseable {
                 .join();
         String exits = members.stream()
                 .filter(member -> !member.isAlive())
-                .map(member -> member.exitReason() + "; ")
+                .map(member -> "; " + member.exitReason())
                 .findFirst()
                 .orElse("");
-        return new IllegalStateException(exits + symptom + "\n" + logEnds(), cause);
+        String firstLine = symptom.lines().findFirst().orElse("");
+        return new IllegalStateException(
+                firstLine + exits + symptom.substring(firstLine.length()) + "\n" + logEnds(), cause);
     }
 
     public String logEnds() {

@@ -2,6 +2,7 @@ package io.kvorum.storage.mapdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.storage.StorageBackend;
@@ -21,7 +22,9 @@ import io.kvorum.tck.sim.disk.SimulatedDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +39,33 @@ final class PowerLossTest {
 
     @Test
     void sto2_recoveryGivesTheStateAfterABatchThatIsNotOlderThanTheLastFlush() {
-        PowerFailures.check(seed -> new Batches(seed, ""));
+        AtomicInteger survived = new AtomicInteger();
+        PowerFailures.check(seed -> {
+            Batches workload = new Batches(seed, "");
+            AtomicInteger counted = new AtomicInteger();
+            return (runtime, volume) -> {
+                Runnable write = workload.recover(runtime, volume);
+                survived.addAndGet(workload.acknowledged - counted.getAndSet(workload.acknowledged));
+                return write;
+            };
+        });
+        assertThat(survived.get())
+                .as("batches that survived")
+                .isGreaterThan(Integer.getInteger("kvorum.pageloss.images", 100));
+    }
+
+    @Test
+    void withoutSyncsTheSameCrashesAreNoticed() {
+        PowerFailures.Workload idle = (runtime, volume) -> () -> {};
+        long first = Long.getLong("kvorum.pageloss.seed", 1);
+        // A check stops at its first failure, so each seed gets its own.
+        long bad = LongStream.range(first, first + 8)
+                .filter(only ->
+                        catchThrowable(() -> PowerFailures.check(seed -> seed == only ? new Batches(seed, ".*") : idle))
+                                != null)
+                .count();
+        assertThat(bad).isGreaterThan(4);
+        PowerFailures.check(seed -> idle);
     }
 
     @ParameterizedTest

@@ -28,6 +28,7 @@ import io.kvorum.spi.ComponentException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -82,6 +83,7 @@ public final class Main {
             ProcessLogging.apply("info", requestsJson(arguments, environment), "default");
             warnOfInvalidUtf8(arguments, environment);
             if (arguments.length > 0 && arguments[0].equals(RestoreCommand.NAME)) {
+                OldGeneration.lookAfterBusyProcess();
                 List<String> rest = List.of(arguments).subList(1, arguments.length);
                 return restore(rest, environment);
             }
@@ -181,9 +183,11 @@ public final class Main {
     private static int serve(Configuration configuration, SystemdNotice systemd) {
         Supervisor supervisor = supervisor(configuration);
         ProcessEnd end = new ProcessEnd(systemd);
-        start(supervisor, configuration, systemd, () -> end.closeOnSignal(supervisor::member));
+        CountDownLatch started = new CountDownLatch(1);
         OldGeneration.lookAfter(
-                () -> supervisor.member().map(Node::busyNanoseconds).orElse(0L));
+                started, () -> supervisor.member().map(Node::busyNanoseconds).orElse(0L));
+        start(supervisor, configuration, systemd, () -> end.closeOnSignal(supervisor::member));
+        started.countDown();
         try {
             return supervisor.supervise(Main::announce).kind() == Stop.Kind.REMOVED ? 0 : 1;
         } finally {

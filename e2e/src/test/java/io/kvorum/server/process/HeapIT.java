@@ -1,5 +1,7 @@
 package io.kvorum.server.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.PutRequest;
@@ -12,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -49,6 +52,31 @@ final class HeapIT {
             Await.until(
                     () -> "a full collection\n" + text(collections),
                     () -> COLLECTION.matcher(text(collections)).find());
+        }
+    }
+
+    /** The same holds while the member loads a snapshot, whose garbage would otherwise fill the heap. */
+    @Test
+    void garbageIsCollectedWhileAMemberIsStillStarting() {
+        PackagedServer.require();
+        Path collections = directory.resolve("collections.log");
+        String own = "http://127.0.0.1:" + ServerProcess.freePort();
+        String absent = "http://127.0.0.1:" + ServerProcess.freePort();
+        try (ServerProcess server = ServerProcess.packagedIn(PACKAGED, directory)
+                .variable("JAVA_HOME", System.getProperty("java.home"))
+                .variable("KVORUM_JAVA_OPTS", "-Xlog:gc:file=" + collections)
+                .run(List.of(
+                        "--name=own",
+                        "--listen-client-urls=http://127.0.0.1:0",
+                        "--advertise-client-urls=http://127.0.0.1:2379",
+                        "--listen-peer-urls=" + own,
+                        "--initial-advertise-peer-urls=" + own,
+                        "--initial-cluster=own=" + own + ",absent=" + absent))) {
+            Await.until(
+                    server::log,
+                    () -> Files.exists(collections) && text(collections).contains("System.gc()"));
+
+            assertThat(server.log()).doesNotContain("ready to serve client requests");
         }
     }
 

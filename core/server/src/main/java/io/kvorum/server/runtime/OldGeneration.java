@@ -3,6 +3,7 @@ package io.kvorum.server.runtime;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -17,6 +18,9 @@ public final class OldGeneration {
     private static final String POOL = "Tenured Gen";
 
     private static final long INTERVAL_MILLISECONDS = 1_000;
+
+    /** A start that takes longer may be loading gigabytes of rows, log entries or snapshot, and their garbage must be collected. */
+    private static final long SLOW_START_MILLISECONDS = 3_000;
 
     /** Less growth is not worth a collection, however small the heap is. */
     private static final long GROWTH_BYTES_MIN = 16L << 20;
@@ -45,15 +49,21 @@ public final class OldGeneration {
         this.busyNanoseconds = busyNanoseconds;
     }
 
-    /** Checks the old generation once a second until the process exits. Returns at once. */
-    public static void lookAfter(LongSupplier busyNanoseconds) {
-        Thread thread = new Thread(() -> new OldGeneration(busyNanoseconds).run(), "kvorum-heap");
+    /** Like {@link #lookAfter}, for a command that works until it exits. */
+    public static void lookAfterBusyProcess() {
+        lookAfter(new CountDownLatch(0), System::nanoTime);
+    }
+
+    /** Checks the old generation once a second, from when the member has started or is slow to start. Returns at once. */
+    public static void lookAfter(CountDownLatch started, LongSupplier busyNanoseconds) {
+        Thread thread = new Thread(() -> new OldGeneration(busyNanoseconds).run(started), "kvorum-heap");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void run() {
+    private void run(CountDownLatch started) {
         try {
+            started.await(SLOW_START_MILLISECONDS, TimeUnit.MILLISECONDS);
             // Loading the management beans would delay the first requests.
             TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLISECONDS);
             Optional<MemoryPoolMXBean> pool = ManagementFactory.getMemoryPoolMXBeans().stream()

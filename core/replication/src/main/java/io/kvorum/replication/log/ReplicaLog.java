@@ -12,6 +12,12 @@ import java.util.List;
  * may leave memory.
  */
 public final class ReplicaLog {
+    /**
+     * Entries that no follower is known to need, kept for the first messages of a new leader. With much more, every entry would survive into
+     * the heap's old generation.
+     */
+    private static final long SPARE_BYTES_MAX = 1 << 20;
+
     private final TermRuns terms;
     private final EntryWindow window;
     private final StorePipeline pipeline;
@@ -241,11 +247,21 @@ public final class ReplicaLog {
         return Math.min(handed, stored());
     }
 
-    /** Gives memory back, keeping settled entries only within {@code cacheBytesMax}. */
-    public void evict(long cacheBytesMax) {
-        while (window.first() <= settled() && window.bytes() > cacheBytesMax + pendingBytes) {
+    /**
+     * Drops settled entries from memory. Those from {@code neededFrom} on may take {@code cacheBytesMax}, and older ones at most
+     * {@link #SPARE_BYTES_MAX}.
+     */
+    public void evict(long cacheBytesMax, long neededFrom) {
+        long spareBytesMax = Math.min(cacheBytesMax, SPARE_BYTES_MAX);
+        while (window.first() <= settled()
+                && window.bytes() - pendingBytes > (window.first() < neededFrom ? spareBytesMax : cacheBytesMax)) {
             window.evictFirst();
         }
+    }
+
+    /** The same, for a caller that does not know which entries the followers need. */
+    public void evict(long cacheBytesMax) {
+        evict(cacheBytesMax, 0);
     }
 
     public boolean inMemory(long index) {

@@ -308,8 +308,16 @@ public abstract class Protocol {
                 member.outbox().takeSnapshotsFor(),
                 newView ? Optional.of(view) : Optional.empty(),
                 member.outbox().takeStepDown());
-        member.log().evict(member.isAlone() ? 0 : member.limits().cacheBytesMax());
+        evict();
         return Optional.of(ready);
+    }
+
+    private void evict() {
+        Replicator leader = replicator();
+        member.log()
+                .evict(
+                        member.isAlone() ? 0 : member.limits().cacheBytesMax(),
+                        leader == null ? Long.MAX_VALUE : leader.firstNeededInMemory());
     }
 
     private Optional<SnapshotMeta> takeInstall() {

@@ -150,6 +150,17 @@ public abstract class Replicator {
         followers.forEach(this::sendMissing);
     }
 
+    /** The first entry in memory that a follower may be sent next. Followers that are further behind are served from the disk. */
+    long firstNeededInMemory() {
+        long first = Long.MAX_VALUE;
+        for (Progress progress : followers.values()) {
+            if (member.log().inMemory(progress.next())) {
+                first = Math.min(first, progress.next());
+            }
+        }
+        return first;
+    }
+
     long round() {
         return round;
     }

@@ -62,4 +62,29 @@ final class WarmUpIT {
             assertThat(Clusters.client(returning).put("back", "again")).isEqualTo(2);
         }
     }
+
+    /** The rate limit makes the snapshot take longer than the warm-up would. */
+    @Test
+    void aMemberThatTookLongToCatchUpServesBeforeItWarmsUp() {
+        try (TestCluster cluster = Clusters.start(
+                directory,
+                3,
+                "--snapshot-count=10",
+                "--snapshot-catchup-entries=1",
+                "--peer-transport-grpc-snapshot-bytes-per-second=65536")) {
+            TestMember returning = cluster.follower();
+            TestMember leader = cluster.leader();
+            returning.process().stop();
+            for (int i = 0; i < 400; i++) {
+                Clusters.client(leader).put("key" + i, "x".repeat(500));
+            }
+            Path data = returning.dataDirectory().resolve("member/warm-up");
+
+            returning.launch("--warm-up=2s");
+
+            Await.until(
+                    cluster::logs, () -> Files.exists(data) || returning.log().contains(READY));
+            assertThat(returning.log()).contains("installing the leader's snapshot", READY);
+        }
+    }
 }

@@ -10,6 +10,7 @@ import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.JoinOptions;
 import io.kvorum.server.config.Release;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.interception.Interceptors;
@@ -51,6 +52,7 @@ final class Startup {
 
     private final Injector injector;
     private final Configuration configuration;
+    private Duration waitedUntilReady = Duration.ZERO;
 
     private Startup(Injector injector) {
         this.injector = injector;
@@ -91,7 +93,7 @@ final class Startup {
                 // Consensus has registered its channels by now, so no peer message is lost.
                 new Step("listen for peers", this::listenForPeers),
                 new Step("serve health and metrics", () -> get(ClientPort.class).beginMonitoring(get(Services.class))),
-                new Step("wait until ready", () -> await(get(Engine.class).ready())),
+                new Step("wait until ready", this::awaitReady),
                 new Step("record the start", this::recordStart),
                 new Step("wait for the promotion", () -> await(get(Engine.class).promoted())),
                 new Step(
@@ -187,8 +189,16 @@ final class Startup {
         }
     }
 
+    private void awaitReady() {
+        long begun = System.nanoTime();
+        await(get(Engine.class).ready());
+        waitedUntilReady = Duration.ofNanos(System.nanoTime() - begun);
+    }
+
+    /** A long wait for a leader or a snapshot means that the cluster is recovering, and then availability comes before latency. */
     private void warmUpAfterRestart(Consumer<BooleanSupplier> warmUp) {
-        if (get(Birth.class).bootstrap() instanceof Bootstrap.Restart) {
+        boolean recovering = waitedUntilReady.compareTo(configuration.get(PartSettings.WARM_UP)) > 0;
+        if (get(Birth.class).bootstrap() instanceof Bootstrap.Restart && !recovering) {
             Consensus consensus = get(Consensus.class);
             warmUp.accept(() -> anotherLeads(consensus.status()));
         }

@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.kvorum.transport.grpc.peer.wire.PeerMethod;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,9 @@ import java.util.concurrent.TimeUnit;
 public final class PeerConnections implements AutoCloseable {
     /** Room for large messages without waiting for the other side's round trips. */
     static final int WINDOW_BYTES = 4 * 1024 * 1024;
+
+    /** Bytes per system call under load. With Netty's default of 64 KiB, a snapshot takes four times as many passes through the pipeline. */
+    static final int SOCKET_IO_BYTES = 256 * 1024;
 
     /** Handshakes are small. */
     static final int METADATA_BYTES_MAX = 16 * 1024;
@@ -59,6 +63,9 @@ public final class PeerConnections implements AutoCloseable {
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .withOption(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK,
+                        new WriteBufferWaterMark(SOCKET_IO_BYTES, 2 * SOCKET_IO_BYTES))
                 .userAgent("kvorum-peer")
                 .build();
         open.removeIf(ManagedChannel::isTerminated);

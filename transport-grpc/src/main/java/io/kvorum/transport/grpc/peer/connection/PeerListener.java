@@ -7,8 +7,10 @@ import io.grpc.netty.NettyServerBuilder;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.transport.grpc.peer.wire.ArrivingBytes;
 import io.kvorum.transport.grpc.peer.wire.PeerMethod;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -65,6 +67,12 @@ public final class PeerListener {
         builder.bossEventLoopGroup(environment.loops().group())
                 .workerEventLoopGroup(environment.loops().group())
                 .channelFactory(() -> arriving.watch(environment.loops().newServerChannel()))
+                .withChildOption(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new AdaptiveRecvByteBufAllocator(
+                                AdaptiveRecvByteBufAllocator.DEFAULT_MINIMUM,
+                                AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL,
+                                PeerConnections.SOCKET_IO_BYTES))
                 .directExecutor()
                 .addService(service)
                 .fallbackHandlerRegistry(new ForeignMethods(strays))

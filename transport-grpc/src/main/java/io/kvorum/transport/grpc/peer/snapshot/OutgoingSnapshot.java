@@ -34,7 +34,10 @@ import org.slf4j.LoggerFactory;
  */
 final class OutgoingSnapshot {
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshot.class);
-    private static final int CHUNK_BYTES = 128 * 1024;
+
+    /** With its headers, a chunk fits into a pooled buffer of 256 KiB. */
+    private static final int CHUNK_BYTES = 255 * 1024;
+
     private static final long WINDOW_BYTES = 8 * CHUNK_BYTES;
     private static final int ATTEMPTS_WITHOUT_PROGRESS_MAX = 5;
     private static final long RETRY_MILLIS = 500;

@@ -174,6 +174,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
             CatchUpRun.Result catchUp = new CatchUpRun(
                             servers.catchUpMebibytes, fill, scenario.podBytes, SECONDS_BEFORE_CATCH_UP, progress)
                     .run(cluster);
+            result.put(Metric.CLUSTER_LOAD, catchUp.fill().rate());
             result.put(Metric.CATCH_UP, catchUp.during().seconds());
             result.put(Metric.CATCH_UP_P99, catchUp.during().milliseconds(99));
             result.put(Metric.CATCH_UP_SNAPSHOTS, (double) catchUp.snapshotsSent());

@@ -35,6 +35,7 @@ enum Metric {
     LONGEST_PAUSE("longest JVM pause, ms", 0, Bound.atMost(200)),
     RESTART_AFTER_KILL("restart after a kill, s", 1, Bound.atMost(10)),
     RESTART("restart after a stop, s", 1, Bound.atMost(10)),
+    CLUSTER_LOAD("three members, one of them down: load, pods/s", 0, Bound.atLeastTimes(1.2)),
     CATCH_UP("three members: a follower catches up in, s", 1, Bound.atMostTimes(1)),
     CATCH_UP_P99("put p99 meanwhile, ms", 1, Bound.atMostTimes(1)),
     CATCH_UP_SNAPSHOTS("snapshots sent to the follower", 0),

@@ -74,8 +74,7 @@ final class DirectorySync implements AutoCloseable {
     /** Ratis opens files by path, so it gets no more input once the path leads to another volume. False also halts the member. */
     boolean isDirectoryInPlace() {
         try {
-            // The directory exists, so this only makes the pinned volume check it.
-            volume.createDirectory(directory.root());
+            volume.requireInPlace();
             return true;
         } catch (IOException replaced) {
             runtime.halt(

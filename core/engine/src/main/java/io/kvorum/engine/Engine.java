@@ -138,7 +138,7 @@ public final class Engine {
                 core.space,
                 core.readLanes,
                 loading);
-        applier.useImages(peers);
+        applier.useImages(peers, checkpointing);
         membership = new MembershipNews(cluster);
         ownRemoval = new OwnRemoval(core.self, runtime, core.applyLane, cluster, core.leader);
         watches = new WatchFeed(core);

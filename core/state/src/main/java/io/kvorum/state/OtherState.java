@@ -2,14 +2,19 @@ package io.kvorum.state;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.SortedRows;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StoredRows;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.part.Replacement;
 import io.kvorum.state.part.ReplicatedPart;
+import io.kvorum.state.schema.EngineRows;
+import io.kvorum.state.schema.Schema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A whole state that is made of rows beside the present one: at a start of those in the storage, else of a snapshot's. */
 final class OtherState {
@@ -25,8 +30,20 @@ final class OtherState {
     }
 
     /** Hears all that the storage holds. Blocks for the disk. */
-    void addAll(StorageBackend storage) {
-        byKeyspace.forEach((keyspace, replacement) -> replacement.addAll(keyspace, storage));
+    void addAll(RowSource storage, Optional<CheckpointFiles> checkpoint) {
+        byKeyspace.forEach((keyspace, replacement) -> replacement.addAll(keyspace, storage, checkpoint));
+    }
+
+    /** Adds the rows of an image, and verifies that they are the state after entry {@code index}. Blocks on disk I/O. */
+    void addImage(SortedRows rows, Schema schema, long index, Optional<CheckpointFiles> checkpoint) {
+        if (rows instanceof StoredRows stored) {
+            try (StoredRows others = stored.without(EngineRows.KEYS)) {
+                ImageRows.verify(hearing(others), schema, index);
+            }
+            byKeyspace.get(EngineRows.KEYS).addAll(EngineRows.KEYS, stored.source(), checkpoint);
+        } else {
+            ImageRows.verify(hearing(rows), schema, index);
+        }
     }
 
     /** Rows that are heard here while somebody goes through them. */

@@ -18,6 +18,7 @@ import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.lease.LeaseTable;
 import io.kvorum.state.lease.LeasesPart;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.ReplicatedPart;
@@ -35,6 +36,7 @@ import io.kvorum.state.v2.auth.AuthV2Part;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -87,7 +89,7 @@ public final class ReplicatedState {
         handlers = new Handlers(parts);
         execution = new Execution(cluster, users::newest, retries);
         OtherState stored = new OtherState(parts);
-        stored.addAll(storage);
+        stored.addAll(storage, context.checkpoint());
         takeOver(stored, () -> {});
     }
 
@@ -109,13 +111,7 @@ public final class ReplicatedState {
                 new ClusterPart(cluster, newest),
                 new AuthPart(users, context.tokens(), newest),
                 leases,
-                new KeysPart(
-                        keys,
-                        transactions,
-                        leases::reattach,
-                        context.leases()::keysOf,
-                        context.header(),
-                        context.checkpoint()),
+                new KeysPart(keys, transactions, leases::reattach, context.leases()::keysOf, context.header()),
                 keysV2,
                 usersV2,
                 retries));
@@ -240,11 +236,12 @@ public final class ReplicatedState {
      * Like {@link #load}, for an image in the format of this state's storage.
      *
      * @param index the last applied entry, according to the sender
+     * @param checkpoint the sender's checkpoint of the key index, which saves reading most rows
      */
-    public LoadedRows loadImage(InputStream image, long index) {
+    public LoadedRows loadImage(InputStream image, long index, Optional<CheckpointFiles> checkpoint) {
         OtherState other = new OtherState(parts);
         return replacing(other, storage.images().orElseThrow().load(image, rows -> {
-            ImageRows.verify(other.hearing(rows), schema, index);
+            other.addImage(rows, schema, index, checkpoint);
             return new WriteBatch();
         }));
     }

@@ -113,7 +113,7 @@ final class MemberModule extends AbstractModule {
             DataDirectory directory) {
         long interval = configuration.get(PartSettings.INDEX_CHECKPOINT_BYTES);
         Optional<Checkpointing> checkpointing = interval > 0 && storage.limits().durable()
-                ? Optional.of(new Checkpointing(directory.checkpoint(), interval))
+                ? Optional.of(new Checkpointing(directory.checkpoint(), directory.receivedCheckpoint(), interval))
                 : Optional.empty();
         DeferringStorage deferring = new DeferringStorage(
                 storage, Math.min(APPLIED_AHEAD_BYTES_MAX, Runtime.getRuntime().maxMemory() / 32));

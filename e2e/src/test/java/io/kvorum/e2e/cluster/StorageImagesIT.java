@@ -11,17 +11,23 @@ import io.kvorum.server.process.ChosenParts;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Learners catch up by a storage image if they can, and otherwise by rows. */
 final class StorageImagesIT {
     private static final String LOADING_IMAGE = "as a storage image";
+    private static final String CHECKPOINT_USED = "loaded the key index from a checkpoint";
     private static final String FAILED = "cannot load the snapshot";
 
     @TempDir
@@ -59,6 +65,44 @@ final class StorageImagesIT {
             awaitSameKeys(cluster, healthy);
             assertThat(healthy.log()).doesNotContain("installing the leader's snapshot");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mapdb", "rocksdb"})
+    void theLeadersIndexCheckpointIsUsedUnlessItIsDamaged(String storage) throws IOException {
+        String[] flags = Stream.concat(Stream.of(flags(storage)), Stream.of("--index-checkpoint-bytes=1000000"))
+                .toArray(String[]::new);
+        try (TestCluster cluster = Clusters.start(directory, 1, flags)) {
+            TestMember leader = cluster.member(1);
+            TestMember first = addLearner(cluster, "first", storage);
+            TestMember second = addLearner(cluster, "second", storage);
+            for (int i = 0; i < 200; i++) {
+                Clusters.client(leader).put("key" + i % 70, String.valueOf(i).repeat(i == 170 ? 350_000 : 200));
+            }
+            Await.until(leader::log, () -> Files.exists(checkpointOf(leader)));
+
+            cluster.join(first);
+            awaitSameKeys(cluster, first);
+            assertThat(first.log()).contains(LOADING_IMAGE, CHECKPOINT_USED);
+            Await.until(first::log, () -> Files.exists(checkpointOf(first)));
+            assertThat(checkpointOf(first).getParent()).isDirectoryNotContaining("glob:**.received*");
+            first.kill();
+            cluster.join(first);
+            awaitSameKeys(cluster, first);
+            assertThat(first.log()).contains(CHECKPOINT_USED).doesNotContain(LOADING_IMAGE);
+
+            // In place, because the leader may still have the file open.
+            Files.writeString(checkpointOf(leader), "damage", StandardOpenOption.WRITE);
+            cluster.join(second);
+            awaitSameKeys(cluster, second);
+            assertThat(second.log())
+                    .contains(LOADING_IMAGE, "ignoring the checkpoint")
+                    .doesNotContain(CHECKPOINT_USED, FAILED);
+        }
+    }
+
+    private static Path checkpointOf(TestMember member) {
+        return member.dataDirectory().resolve("member/kvorum.index");
     }
 
     @Test

@@ -430,7 +430,7 @@ public final class SimulatedNode {
                 new SnapshotLoading(false, () -> storageFreeBytes),
                 peers,
                 List.of(),
-                Optional.of(new Checkpointing(checkpoint, CHECKPOINT_BYTES)));
+                Optional.of(new Checkpointing(checkpoint, CheckpointFiles.inMemory(), CHECKPOINT_BYTES)));
         engine.allowApplyingAhead(deferring);
         consensus = watch.watch(
                 id,

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
  * <p>Every method throws {@link StorageException} when the instance has become unusable (STO-9), and
  * {@link StorageCorruptionException} when it meets damage (STO-8).
  */
-public interface StorageBackend extends AutoCloseable {
+public interface StorageBackend extends RowSource, AutoCloseable {
     /**
      * Applies a batch: its changes in order, the last one for a key counts.
      *
@@ -36,6 +36,7 @@ public interface StorageBackend extends AutoCloseable {
     CompletionStage<Void> flush();
 
     /** The value of a row, or null if there is none. Any thread; may block for the disk. */
+    @Override
     Bytes get(Keyspace keyspace, Bytes key);
 
     /**
@@ -63,6 +64,7 @@ public interface StorageBackend extends AutoCloseable {
      * @param descending from the end of the range to its start
      * @param limit rows at most; a positive number
      */
+    @Override
     RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit);
 
     /** A frozen view of the rows after the last applied batch (STO-5). Thread: the writer, between batches. */

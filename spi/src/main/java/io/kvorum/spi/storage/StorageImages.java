@@ -27,8 +27,8 @@ public interface StorageImages {
      * is passed on, and abandons the load.
      *
      * @param image stays open
-     * @param reader called once, on this thread, with all rows of the image, which it reads to the end. It returns a batch that is installed
-     *     atomically with them, to replace the rows that belong to the sender alone (STO-13)
+     * @param reader called once, on this thread, with all rows of the image, which it reads to the end unless they are {@link StoredRows}.
+     *     It returns a batch that is installed atomically with them, to replace the rows that belong to the sender alone (STO-13)
      * @throws StorageCorruptionException if the image is damaged or truncated; this storage stays usable (STO-14)
      * @throws StorageFullException if the disk has no space for it
      */

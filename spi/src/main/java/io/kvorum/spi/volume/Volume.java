@@ -82,4 +82,12 @@ public interface Volume {
      * @throws VolumeLockedException if this process or another one holds the lock
      */
     Closeable lock(Path file, boolean shared) throws IOException;
+
+    /**
+     * Throws if this volume is {@linkplain Volumes#pinned pinned} to a directory that has been replaced. Call it before a library that does
+     * its own I/O opens files by path.
+     *
+     * @since 1.11
+     */
+    default void requireInPlace() throws IOException {}
 }

@@ -88,4 +88,9 @@ public class VolumeDecorator implements Volume {
     public Closeable lock(Path file, boolean shared) throws IOException {
         return checked().lock(file, shared);
     }
+
+    @Override
+    public void requireInPlace() throws IOException {
+        checked().requireInPlace();
+    }
 }

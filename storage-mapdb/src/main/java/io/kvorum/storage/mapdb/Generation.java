@@ -3,13 +3,11 @@ package io.kvorum.storage.mapdb;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.Keyspace;
-import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.volume.Volume;
-import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.allocation.BlockStore;
 import io.kvorum.storage.mapdb.disk.FreeSpace;
-import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.disk.UntouchedSpace;
 import io.kvorum.storage.mapdb.page.FrozenPages;
 import io.kvorum.storage.mapdb.page.JournaledVolume;
@@ -25,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.mapdb.DB;
 import org.mapdb.DBMaker;
@@ -54,35 +51,19 @@ final class Generation {
         this.store = (StoreDirect) DBMaker.volumeDB(volume, exists).make().getStore();
         this.blocks = new BlockStore(store, volume);
         this.database = blocks.openDatabase();
+        requireKnownSerializers();
         this.leaked = pages.leaked();
         this.catalog = new ValueCatalog(database);
         this.values = values.apply(catalog);
     }
 
     /** Begins an empty store; nothing is durable before {@link #seal}. */
-    static Generation create(
-            Volume files,
-            Path directory,
-            StorageSettings settings,
-            long salt,
-            ValueFiles values,
-            Consumer<StorageCorruptionException> onDamage)
-            throws IOException {
-        Volumes.deleteRecursively(files, directory);
-        files.createDirectory(directory);
-        return new Generation(
-                directory, PageStore.create(files, directory, settings, salt, onDamage), false, catalog -> values);
+    static Generation create(Path directory, PageStore pages, ValueFiles values) {
+        return new Generation(directory, pages, false, catalog -> values);
     }
 
-    /** Opens a store at its last commit. */
-    static Generation open(
-            Volume files,
-            Path directory,
-            StorageSettings settings,
-            Function<ValueCatalog, ValueFiles> values,
-            Consumer<StorageCorruptionException> onDamage)
-            throws IOException {
-        PageStore pages = PageStore.open(files, directory, settings, onDamage);
+    /** Opens the trees in existing pages. After a failure, the caller closes the pages. */
+    static Generation open(Path directory, PageStore pages, Function<ValueCatalog, ValueFiles> values) {
         try {
             Generation generation = new Generation(directory, pages, true, values);
             for (String name : generation.database.getAllNames()) {
@@ -90,15 +71,21 @@ final class Generation {
                     generation.add(Tree.open(generation.database, Tree.fromStoredName(name)));
                 }
             }
-            generation.values.load(generation.catalog);
             return generation;
         } catch (ComponentException laterFormat) {
-            pages.close();
             throw laterFormat;
         } catch (RuntimeException | Error failed) {
-            pages.close();
             throw Damage.of("the header of " + directory.resolve(PageStore.DATA), failed);
         }
+    }
+
+    /** MapDB prefers a serializer that the store names to ours. Pages from a peer must not select Java deserialization that way. */
+    private void requireKnownSerializers() {
+        database.nameCatalogLoad().forEach((name, value) -> {
+            if (name.endsWith("Serializer") && !ValueCatalog.SERIALIZERS.contains(value)) {
+                throw new IllegalStateException(name + " names the unexpected serializer " + value);
+            }
+        });
     }
 
     /** Makes the keyspaces that are missing. */
@@ -230,6 +217,32 @@ final class Generation {
     MapDbSnapshot snapshot(long pinnedBytesMax) {
         store.commit();
         return new MapDbSnapshot(volume.pin(pinnedBytesMax), values.snapshotReader(), keyspaces(), roughBytes());
+    }
+
+    /** Writer: an image of these keyspaces as they are now. */
+    StorageImage image(List<Keyspace> declared, long pinnedBytesMax) {
+        boolean asFiles = declared.containsAll(keyspaces()) && isDense();
+        MapDbSnapshot snapshot = snapshot(pinnedBytesMax);
+        return asFiles
+                ? new FileImage(
+                        snapshot,
+                        new FileManifest(volume.length(), unlistedBytes(), values.marker(), List.copyOf(values.all())))
+                : new RowImage(snapshot, declared);
+    }
+
+    /** Whether at least two thirds of the files are live. The {@link ValueCollector} keeps value files above that share. */
+    private boolean isDense() {
+        long live = inUseBytes() - values.liveValueBytes();
+        long total = touchedBytes();
+        for (ValueFile file : values.all()) {
+            live += file.liveBytes();
+            total += file.bytes();
+        }
+        return 3 * live >= 2 * total;
+    }
+
+    boolean hasValueCatalog() {
+        return catalog.identity().isPresent();
     }
 
     /** Damage in the list of free space has been told of by now. Whoever rescues rows can read them all the same. */

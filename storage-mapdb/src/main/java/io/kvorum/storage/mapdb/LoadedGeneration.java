@@ -20,21 +20,39 @@ final class LoadedGeneration implements LoadedRows {
         WriteBatch addTo(BulkLoad load) throws IOException;
     }
 
+    /** Creates a new store. */
+    interface Creator {
+        Generation create() throws IOException;
+    }
+
+    /** Completes a new store, and returns the changes to apply to it afterwards. */
+    interface Filler {
+        WriteBatch fill(Generation next) throws IOException;
+    }
+
     private LoadedGeneration(MapDbStorage storage, Generation waiting) {
         this.storage = storage;
         this.waiting = waiting;
     }
 
-    /** Builds a durable store beside the current one. Any thread. */
+    /** Builds a store from rows. */
     static LoadedGeneration load(MapDbStorage storage, Content content) {
         List<Keyspace> keyspaces = storage.usable().keyspaces();
-        Generation next = null;
-        try {
-            next = storage.newGeneration();
+        return build(storage, storage.factory()::create, next -> {
             BulkLoad load = new BulkLoad(next, keyspaces);
             WriteBatch changes = content.addTo(load);
             load.finish();
-            storage.applyTo(next, changes);
+            return changes;
+        });
+    }
+
+    /** Builds a durable store beside the current one. Any thread. */
+    static LoadedGeneration build(MapDbStorage storage, Creator creator, Filler filler) {
+        storage.usable();
+        Generation next = null;
+        try {
+            next = creator.create();
+            storage.applyTo(next, filler.fill(next));
             next.adoptValues();
             next.seal(storage.files());
             return new LoadedGeneration(storage, next);
@@ -47,6 +65,10 @@ final class LoadedGeneration implements LoadedRows {
             storage.discard(next);
             throw failed;
         }
+    }
+
+    synchronized Generation generation() {
+        return waiting;
     }
 
     @Override

@@ -14,16 +14,7 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * Copies the live rows in their stored form: large values stay compressed, as the records of their value files. Copying
- * whole files would also transfer their dead space, and the receiver would have to read them again for the rows.
- * Numbers are big-endian.
- *
- * <pre>
- * image := chunk* end
- * chunk := size of the rows (4) · checksum (4) · index of the keyspace (4) · row*
- * row   := 1 for a record, 0 for a value (1) · key size (2) · key · size (4) · record or value
- * end   := a chunk without rows
- * </pre>
+ * Copies a store as a {@link FileImage}, which costs both members the least, or as a {@link RowImage} if much of the files is dead space.
  */
 record MapDbImages(MapDbStorage storage, List<Keyspace> keyspaces) implements StorageImages {
     static final int CHUNK_HEADER_BYTES = 12;
@@ -32,17 +23,17 @@ record MapDbImages(MapDbStorage storage, List<Keyspace> keyspaces) implements St
     /** Only a chunk with a single row is larger. */
     static final int CHUNK_BYTES = 256 << 10;
 
-    /** Must change with the layout above, and with that of a value record. */
-    private static final int VERSION = 1;
+    /** Must change with the layout of either image, of the trees, and of a value record. */
+    private static final int VERSION = 2;
 
-    /** Includes the chunk's position in the image, so that a missing or repeated chunk is detected. Consumes {@code rows}. */
-    static int checksum(long position, int keyspace, ByteBuffer rows) {
+    /** Includes the chunk's position in the image, so that a missing or repeated chunk is detected. Consumes {@code bytes}. */
+    static int checksum(long position, int tag, ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
                 .putLong(position)
-                .putInt(keyspace)
+                .putInt(tag)
                 .flip());
-        crc.update(rows);
+        crc.update(bytes);
         return (int) crc.getValue();
     }
 
@@ -54,11 +45,14 @@ record MapDbImages(MapDbStorage storage, List<Keyspace> keyspaces) implements St
 
     @Override
     public StorageImage open() {
-        return new MapDbImage(storage.snapshot(), keyspaces);
+        return storage.image();
     }
 
     @Override
     public LoadedRows load(InputStream image, Function<SortedRows, WriteBatch> reader) {
-        return LoadedGeneration.load(storage, load -> new ImageLoad(image, keyspaces, load).run(reader));
+        ImageInput input = new ImageInput(image);
+        return input.peekInt() == FileManifest.MAGIC
+                ? new FileImageLoad(storage, input, keyspaces).run(reader)
+                : LoadedGeneration.load(storage, load -> new RowImageLoad(input, keyspaces, load).run(reader));
     }
 }

@@ -74,6 +74,10 @@ final class MapDbSnapshot implements StorageSnapshot {
         }
     }
 
+    Pin pin() {
+        return pin;
+    }
+
     /** Resolves the references of {@link #scanStored}. */
     ValueReader values() {
         return values;

@@ -14,6 +14,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageLimits;
 import io.kvorum.spi.storage.StorageStats;
@@ -26,7 +27,6 @@ import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.tree.Tree;
-import io.kvorum.storage.mapdb.value.ValueCatalog;
 import io.kvorum.storage.mapdb.value.ValueFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class MapDbStorage implements StorageBackend {
     private final AtomicReference<Rebuild> rebuild = new AtomicReference<>();
     private final Scrub scrub;
     private final ValueCollector collector;
-    private final ValueFiles.Environment valueEnvironment;
+    private final GenerationFactory factory;
     private final Metrics.Counter damages;
     private volatile Generation current;
     private volatile boolean closed;
@@ -85,12 +85,14 @@ final class MapDbStorage implements StorageBackend {
         this.scrub = new Scrub(context.runtime(), rebuildLane, settings.scrubBytesPerSecond(), this::read);
         this.collector = new ValueCollector(this, context.runtime(), rebuildLane);
         // A view keeps all that it writes in memory, so it appends nothing to value files
-        this.valueEnvironment = new ValueFiles.Environment(
+        ValueFiles.Environment values = new ValueFiles.Environment(
                 files,
                 context.directory(),
                 isView ? 0 : settings.valueFileThresholdBytes(),
                 this::onDamage,
                 isView ? () -> {} : collector::wake);
+        this.factory = new GenerationFactory(
+                generations, settings, values, context.runtime().secureRandom());
         this.damages = context.runtime()
                 .metrics()
                 .counter(
@@ -125,15 +127,14 @@ final class MapDbStorage implements StorageBackend {
         MapDbStorage storage = new MapDbStorage(files, settings, generations, context, isView);
         Path present = generations.current();
         if (present == null) {
-            Generation created = storage.newGeneration();
+            Generation created = storage.factory.create();
             created.createMissing(context.keyspaces());
             created.seal(files);
             generations.prepareSwitch(created.directory());
             generations.switchTo(created.directory());
             storage.current = created;
         } else {
-            storage.current = Generation.open(
-                    files, present, settings, catalog -> storage.valuesOf(present, catalog), storage::onDamage);
+            storage.current = storage.factory.open(present);
             if (!isView) {
                 storage.recoverValues();
             }
@@ -142,18 +143,9 @@ final class MapDbStorage implements StorageBackend {
         generations.deleteOthers(storage.current.values().directory());
         storage.scrub.start();
         if (!storage.current.values().all().isEmpty()) {
-            storage.valueEnvironment.onWork().run();
+            storage.factory.environment().onWork().run();
         }
         return storage;
-    }
-
-    private ValueFiles valuesOf(Path generation, ValueCatalog catalog) {
-        return new ValueFiles(valueEnvironment, catalog.identity().orElseGet(() -> newIdentity(generation)));
-    }
-
-    private ValueCatalog.Identity newIdentity(Path generation) {
-        return new ValueCatalog.Identity(
-                Generations.number(generation), context.runtime().secureRandom().nextLong());
     }
 
     private void recoverValues() throws IOException {
@@ -165,20 +157,8 @@ final class MapDbStorage implements StorageBackend {
         }
     }
 
-    /** An empty store in a directory of its own, with value files of its own. Any thread. */
-    Generation newGeneration() throws IOException {
-        Path directory = generations.allocate();
-        return newGeneration(directory, new ValueFiles(valueEnvironment, newIdentity(directory)));
-    }
-
-    /** An empty store that shares the value files of another. Any thread. */
-    Generation newGeneration(ValueFiles shared) throws IOException {
-        return newGeneration(generations.allocate(), shared);
-    }
-
-    private Generation newGeneration(Path directory, ValueFiles values) throws IOException {
-        return Generation.create(
-                files, directory, settings, context.runtime().secureRandom().nextLong(), values, this::onDamage);
+    GenerationFactory factory() {
+        return factory;
     }
 
     FreeSpace space() {
@@ -372,6 +352,15 @@ final class MapDbStorage implements StorageBackend {
         return Optional.of(new MapDbImages(this, context.keyspaces()));
     }
 
+    StorageImage image() {
+        writer.lock();
+        try {
+            return usable().image(context.keyspaces(), settings.pinnedBytesMax());
+        } finally {
+            writer.unlock();
+        }
+    }
+
     /** Lets {@code loaded}, which is durable, take the place of the present store, whatever became of that since. */
     void replaceBy(Generation loaded) {
         writer.lock();
@@ -418,7 +407,7 @@ final class MapDbStorage implements StorageBackend {
     @Override
     public CompletionStage<Void> defragment() {
         usable();
-        Rebuild mine = new Rebuild(this, collector, valueEnvironment.thresholdBytes() > 0);
+        Rebuild mine = new Rebuild(this, collector, factory.usesValueFiles());
         Rebuild running = rebuild.compareAndExchange(null, mine);
         if (running != null) {
             return running.stage();

@@ -75,7 +75,9 @@ final class Rebuild implements Runnable {
         storage.space().require(storage.usable().rebuiltBytes(sharesValues));
         try (MapDbSnapshot snapshot = storage.beginRebuild()) {
             List<Keyspace> keyspaces = storage.usable().keyspaces();
-            next = sharesValues ? storage.newGeneration(storage.usable().values()) : storage.newGeneration();
+            next = sharesValues
+                    ? storage.factory().create(storage.usable().values())
+                    : storage.factory().create();
             BulkLoad load = new BulkLoad(next, keyspaces);
             for (Keyspace keyspace : keyspaces) {
                 copy(snapshot, keyspace, load);

@@ -14,9 +14,11 @@ import io.kvorum.spi.volume.Volume;
 import io.kvorum.storage.mapdb.disk.StorageSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
@@ -109,6 +111,38 @@ final class ImagesTest {
             Files.write(file, content);
 
             assertThatThrownBy(() -> imageOf(sender.storage)).isInstanceOf(StorageCorruptionException.class);
+        }
+    }
+
+    /** Commit 168de5a6 wrote the sample. */
+    @Test
+    void anImageOfFormat1IsLoaded() throws IOException {
+        try (InputStream sample = ImagesTest.class.getResourceAsStream("/image-1.bin");
+                SimulatedStore receiver = new SimulatedStore(Volume.local(), directory)) {
+            install(receiver.storage, sample.readAllBytes());
+
+            assertThat(receiver.rows()).containsExactly(7L);
+            assertThat(receiver.storage.get(RecordedBatches.META, Bytes.utf8("name")))
+                    .isEqualTo(Bytes.utf8("value"));
+        }
+    }
+
+    @Test
+    void aDamagedRowImageIsRejected() {
+        try (SimulatedStore store = sender()) {
+            store.delete(ROWS.subList(5, 800));
+            byte[] image = imageOf(store.storage);
+            assertThat(ByteBuffer.wrap(image).getInt()).isNotEqualTo(FileManifest.MAGIC);
+
+            for (int position = 0; position < image.length; position += 1 + position / 2) {
+                byte[] flipped = image.clone();
+                flipped[position] ^= 1;
+                for (byte[] damaged : List.of(flipped, Arrays.copyOf(image, position))) {
+                    assertThatThrownBy(() -> install(store.storage, damaged))
+                            .isInstanceOf(StorageCorruptionException.class);
+                }
+            }
+            assertThat(store.rows()).isEqualTo(ROWS.subList(0, 5));
         }
     }
 }

@@ -8,7 +8,6 @@ import io.kvorum.spi.storage.StorageFullException;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeFullException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -18,14 +17,12 @@ import org.rocksdb.Status;
 final class Health {
     private final NodeRuntime runtime;
     private final Volume volume;
-    private final Path directory;
     private final Metrics.Counter damages;
     private final AtomicReference<@Nullable StorageException> failure = new AtomicReference<>();
 
-    Health(NodeRuntime runtime, Volume volume, Path directory) {
+    Health(NodeRuntime runtime, Volume volume) {
         this.runtime = runtime;
         this.volume = volume;
-        this.directory = directory;
         this.damages = runtime.metrics()
                 .counter("kvorum_storage_damages_total", "Damaged places that were found in the storage's files.");
     }
@@ -50,8 +47,7 @@ final class Health {
     /** False also records a failure. */
     boolean isDirectoryInPlace() {
         try {
-            // The directory exists, so this only makes the pinned volume check it.
-            volume.createDirectory(directory);
+            volume.requireInPlace();
             return true;
         } catch (IOException replaced) {
             fail(new StorageException("cannot use the RocksDB database: " + replaced.getMessage(), replaced));

@@ -6,6 +6,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.storage.StorageImages;
+import io.kvorum.spi.storage.StoredRows;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeOutputStream;
@@ -83,7 +84,7 @@ record RocksDbImages(
     public LoadedRows load(InputStream image, Function<SortedRows, WriteBatch> reader) {
         storage.hold().leave();
         Store store = receive(image);
-        try (StoreRows rows = new StoreRows(store, declared)) {
+        try (StoredRows rows = new StoredRows(new StoreRows(store), declared)) {
             verify(store);
             RocksDbStorage.finish(store, reader.apply(rows));
             return new LoadedStore(storage, store);

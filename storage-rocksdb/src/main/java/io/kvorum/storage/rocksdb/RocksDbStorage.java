@@ -71,7 +71,7 @@ final class RocksDbStorage implements StorageBackend {
         Volumes.createDirectoryDurably(Volume.local(), context.directory());
         this.volume = context.volume();
         this.generations = new Generations(volume, context.directory());
-        this.health = new Health(context.runtime(), volume, context.directory());
+        this.health = new Health(context.runtime(), volume);
         this.space = new SpaceWait(context.directory());
         this.memory = new StoreMemory(settings);
         this.flushLane = context.runtime().lane("storage-flush", 16);

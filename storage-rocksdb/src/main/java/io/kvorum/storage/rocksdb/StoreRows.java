@@ -4,66 +4,28 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
-import io.kvorum.spi.storage.SortedRows;
-import java.util.List;
+import io.kvorum.spi.storage.RowSource;
 import org.jspecify.annotations.Nullable;
 
-/** All rows of some keyspaces, read without filling the block cache. One thread. */
-final class StoreRows implements SortedRows, AutoCloseable {
-    private final Store store;
-    private final List<Keyspace> keyspaces;
-    private int index;
-    private @Nullable RowCursor cursor;
-
-    StoreRows(Store store, List<Keyspace> keyspaces) {
-        this.store = store;
-        this.keyspaces = keyspaces;
-    }
-
+/** The rows of a store that is not in use yet. Scans do not fill the block cache. */
+record StoreRows(Store store) implements RowSource {
     @Override
-    public boolean next() {
-        for (; index < keyspaces.size(); index++) {
-            if (cursor().next()) {
-                return true;
-            }
-            close();
+    public @Nullable Bytes get(Keyspace keyspace, Bytes key) {
+        store.require();
+        try {
+            return store.get(keyspace, key, store.reading());
+        } finally {
+            store.leave();
         }
-        return false;
-    }
-
-    private RowCursor cursor() {
-        if (cursor == null) {
-            store.require();
-            try {
-                cursor = store.scan(
-                        keyspace(), KeyRange.ALL, false, Integer.MAX_VALUE, new StoreCursor.Reading(null, false));
-            } finally {
-                store.leave();
-            }
-        }
-        return cursor;
     }
 
     @Override
-    public Keyspace keyspace() {
-        return keyspaces.get(index);
-    }
-
-    @Override
-    public Bytes key() {
-        return cursor().key();
-    }
-
-    @Override
-    public Bytes value() {
-        return cursor().value();
-    }
-
-    @Override
-    public void close() {
-        if (cursor != null) {
-            cursor.close();
-            cursor = null;
+    public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
+        store.require();
+        try {
+            return store.scan(keyspace, range, descending, limit, new StoreCursor.Reading(null, false));
+        } finally {
+            store.leave();
         }
     }
 }

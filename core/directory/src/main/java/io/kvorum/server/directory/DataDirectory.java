@@ -462,6 +462,15 @@ public final class DataDirectory implements AutoCloseable {
                 new IndexFile(places.indexChanges(), CHECKPOINT_RESERVE_BYTES, volume()));
     }
 
+    /** Where the leader's checkpoints are kept while its snapshot is loaded. */
+    public CheckpointFiles receivedCheckpoint() {
+        return new CheckpointFiles(received(places.index()), received(places.indexChanges()));
+    }
+
+    private IndexFile received(Path own) {
+        return new IndexFile(own.resolveSibling(own.getFileName() + ".received"), CHECKPOINT_RESERVE_BYTES, volume());
+    }
+
     /** Where the positions that exporters have acknowledged are saved. */
     public CheckpointFile exportPositions() {
         return new IndexFile(places.exportPositions(), 0, volume());

@@ -3,6 +3,7 @@ package io.kvorum.server.directory;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.state.mvcc.CheckpointFile;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,7 +43,12 @@ final class IndexFile implements CheckpointFile {
 
     @Override
     public InputStream read() throws IOException {
-        return new Content(volume.open(file, Volume.Mode.READ));
+        return new Input(volume.open(file, Volume.Mode.READ));
+    }
+
+    @Override
+    public Content open() throws IOException {
+        return new OpenFile(size(), volume.open(file, Volume.Mode.READ));
     }
 
     @Override
@@ -66,11 +72,27 @@ final class IndexFile implements CheckpointFile {
         volume.delete(file);
     }
 
-    private static final class Content extends InputStream {
+    private record OpenFile(long size, VolumeFile input) implements Content {
+        @Override
+        public void read(long position, ByteBuffer target) throws IOException {
+            int count = (int) Math.min(target.remaining(), size - position);
+            if (!input.read(target.slice(target.position(), count), position)) {
+                throw new EOFException("the checkpoint of the key index was truncated");
+            }
+            target.position(target.position() + count);
+        }
+
+        @Override
+        public void close() throws IOException {
+            input.close();
+        }
+    }
+
+    private static final class Input extends InputStream {
         private final VolumeFile input;
         private long position;
 
-        Content(VolumeFile input) {
+        Input(VolumeFile input) {
             this.input = input;
         }
 

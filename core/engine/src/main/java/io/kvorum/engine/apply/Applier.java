@@ -119,11 +119,14 @@ public final class Applier implements ReplicatedStateMachine {
     }
 
     /** Exchanges snapshots as images, if the storage has them. Once, before the transport starts. */
-    public void useImages(PeerTransport peers) {
+    public void useImages(PeerTransport peers, Optional<Checkpointing> checkpointing) {
         state.storage()
                 .images()
                 .ifPresent(images -> snapshots.useImages(
-                        images, (image, index) -> load(() -> state.loadImage(image, index)), peers));
+                        images,
+                        (image, index, checkpoint) -> load(() -> state.loadImage(image, index, checkpoint)),
+                        peers,
+                        checkpointing));
     }
 
     /** Makes what writes checkpoints of the key index. Once. */

@@ -75,6 +75,7 @@ final class CheckpointRunner implements Component {
     @Override
     public void onReset() {
         cancel();
+        state.keys().forgetCheckpoints();
         on(slowLane, () -> succeeds(settings.files()::delete));
         beginIfDue();
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Finds out whether another member can load this member's storage images. The request is empty, and the response is the storage's format
+ * Finds out whether another member can load this member's storage images. The request is empty, and the response is the format
  * as a {@link StringValue}. Older releases, and members whose storage has no images, refuse the call. Any thread.
  */
 record ImageFormats(StorageImages images, PeerChannel channel, NodeRuntime runtime, Lane lane) implements PeerReceiver {
@@ -51,7 +51,7 @@ record ImageFormats(StorageImages images, PeerChannel channel, NodeRuntime runti
     }
 
     private Bytes own() {
-        return Bytes.wrap(StringValue.of(images.format()).toByteArray());
+        return Bytes.wrap(StringValue.of(ImageHeader.formatOf(images)).toByteArray());
     }
 
     @Override

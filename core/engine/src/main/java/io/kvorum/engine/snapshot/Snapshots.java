@@ -1,6 +1,7 @@
 package io.kvorum.engine.snapshot;
 
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
@@ -15,6 +16,7 @@ import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.schema.Schema;
 import io.kvorum.state.snapshot.DamagedSnapshotException;
 import io.kvorum.state.snapshot.SnapshotReader;
@@ -24,6 +26,7 @@ import java.io.PushbackInputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,10 +64,12 @@ public final class Snapshots implements Component {
     private volatile ImageFormats formats;
     private volatile ImageLoader imageLoader;
 
+    private volatile Optional<Checkpointing> checkpointing = Optional.empty();
+
     /** Like the loader of rows, for a storage image of the state after entry {@code index}. */
     @FunctionalInterface
     public interface ImageLoader {
-        LoadedRows load(InputStream image, long index);
+        LoadedRows load(InputStream image, long index, Optional<CheckpointFiles> checkpoint);
     }
 
     /**
@@ -89,7 +94,11 @@ public final class Snapshots implements Component {
     }
 
     /** Exchanges images with members whose storage has the same format. At most once, before the transport starts. */
-    public void useImages(StorageImages images, ImageLoader loader, PeerTransport peers) {
+    public void useImages(
+            StorageImages images, ImageLoader loader, PeerTransport peers, Optional<Checkpointing> checkpoints) {
+        checkpointing = checkpoints;
+        // A crash may have interrupted a load.
+        checkpoints.map(Checkpointing::received).ifPresent(ImageCheckpoints::delete);
         imageLoader = loader;
         formats = new ImageFormats(images, peers.channel(ImageFormats.CHANNEL), runtime, lane);
         formats.channel().receive(formats);
@@ -112,7 +121,11 @@ public final class Snapshots implements Component {
 
     private CompletionStage<SnapshotSource> imageOr(
             Supplier<CompletionStage<SnapshotSource>> rows, Executor onApplyLane) {
-        return prepare(new ImageSource(formats.images(), runtime.secureRandom().nextLong(), sources::remove))
+        return prepare(new ImageSource(
+                        formats.images(),
+                        checkpointing.map(Checkpointing::files),
+                        runtime.secureRandom().nextLong(),
+                        sources::remove))
                 .exceptionallyComposeAsync(
                         failure -> {
                             if (closed) {
@@ -189,7 +202,7 @@ public final class Snapshots implements Component {
             if (!ImageHeader.isNext(in)) {
                 return loader.apply(new SnapshotReader(in, schema));
             }
-            if (formats == null || !ImageHeader.matches(in, formats.images().format())) {
+            if (formats == null || !ImageHeader.matches(in, ImageHeader.formatOf(formats.images()))) {
                 throw new DamagedSnapshotException(
                         "it is an image of another storage format; the leader sends rows next");
             }
@@ -197,7 +210,13 @@ public final class Snapshots implements Component {
             throw new UncheckedIOException(failure);
         }
         LOG.info("loading the snapshot at entry {} as a storage image", meta.index());
-        return imageLoader.load(in, meta.index());
+        Optional<CheckpointFiles> received = checkpointing.map(Checkpointing::received);
+        try {
+            ImageCheckpoints.receive(in, received);
+            return imageLoader.load(in, meta.index(), received);
+        } finally {
+            received.ifPresent(ImageCheckpoints::delete);
+        }
     }
 
     private IllegalStateException refuseForSpace(SnapshotMeta meta, long usable) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -62,7 +63,7 @@ final class LeaseWorld implements LeaseAuthority {
         clock = new LeaseClock(runtime, ELECTION, REQUEST_TIMEOUT, this::proposeExpiry, this::proposeCheckpoints);
         table = new LeaseTable<>(runtime.metrics(), clock);
         Replacement stored = table.beginReplacement();
-        stored.addAll(LeaseTable.LEASES, rows);
+        stored.addAll(LeaseTable.LEASES, rows, Optional.empty());
         stored.takeOver();
         reads = new LeaseReads(table, clock, this, () -> new Header(1, 2, revision, 3));
     }

@@ -1,7 +1,7 @@
 package io.kvorum.state.mvcc;
 
 import com.google.protobuf.CodedInputStream;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.RowSource;
 import io.kvorum.state.mvcc.index.ImageReader;
 import io.kvorum.state.mvcc.index.IndexCompactor;
 import io.kvorum.state.mvcc.index.KeyIndex;
@@ -12,31 +12,30 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads {@link IndexCheckpoint}s at startup. */
+/** Reads {@link IndexCheckpoint}s at startup, and after a storage image has arrived. */
 final class CheckpointReader {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointReader.class);
 
     private final CheckpointFiles files;
-    private final StorageBackend storage;
+    private final RowSource storage;
     private final VerifiedCheckpoint full;
     private final ImageReader images = new ImageReader();
 
-    private CheckpointReader(CheckpointFiles files, StorageBackend storage) throws IOException {
+    private CheckpointReader(CheckpointFiles files, RowSource storage) throws IOException {
         this.files = files;
         this.storage = storage;
         this.full = VerifiedCheckpoint.of(files.full());
     }
 
     /** The history that the checkpoints contain; an empty history if no checkpoint matches the storage. Blocks. */
-    static RestoredHistory read(CheckpointFiles files, StorageBackend storage) {
+    static RestoredHistory read(CheckpointFiles files, RowSource storage) {
         try {
             files.deleteDrafts();
             if (files.full().size() > 0) {
                 return new CheckpointReader(files, storage).readNewest();
             }
         } catch (IOException unusable) {
-            LOG.info(
-                    "ignoring the checkpoint of the key index; this startup reads all rows: {}", unusable.getMessage());
+            LOG.info("ignoring the checkpoint of the key index; reading all rows instead: {}", unusable.getMessage());
             delete(files.full());
         }
         delete(files.differential());
@@ -71,7 +70,7 @@ final class CheckpointReader {
             return Optional.of(differential);
         } catch (IOException unusable) {
             LOG.info(
-                    "ignoring the differential checkpoint of the key index; this startup reads more rows: {}",
+                    "ignoring the differential checkpoint of the key index; reading more rows instead: {}",
                     unusable.getMessage());
             delete(files.differential());
             return Optional.empty();
@@ -100,6 +99,7 @@ final class CheckpointReader {
         if (finished > trailer.compacted()) {
             repeatCompaction(history.index(), finished);
         }
+        LOG.info("loaded the key index from a checkpoint at revision {}", trailer.complete());
         return history;
     }
 

@@ -66,6 +66,14 @@ final class CheckpointSchedule {
         compacted = other.compacted;
     }
 
+    /** The checkpoint that the state was read from is gone, so a full one is due at once. */
+    void noteDeleted() {
+        if (base != null) {
+            base = null;
+            replayBytes = Long.MAX_VALUE / 2;
+        }
+    }
+
     /**
      * The interval grows with the checkpoint's size, so that the amortised cost per put does not depend on the size of the store. A
      * checkpoint also follows each compaction: the next compaction usually names a revision from about this time, and would make an older

@@ -1,7 +1,7 @@
 package io.kvorum.state.mvcc;
 
 import io.kvorum.spi.Bytes;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.RowSource;
 import io.kvorum.state.mvcc.row.RevisionBytes;
 import io.kvorum.state.schema.EngineRows;
 import java.io.IOException;
@@ -47,7 +47,7 @@ record CheckpointTrailer(long complete, long newest, long compacted, long finger
     }
 
     /** A checksum of a revision's first row, which reveals a storage that is behind or has another history. Blocks on disk I/O. */
-    static long fingerprint(StorageBackend storage, long revision) {
+    static long fingerprint(RowSource storage, long revision) {
         Bytes row = storage.get(EngineRows.KEYS, RevisionBytes.of(revision, 0));
         if (row == null) {
             return -1;
@@ -61,7 +61,7 @@ record CheckpointTrailer(long complete, long newest, long compacted, long finger
      * Checks that the checkpoint and the rows after it give the index that all rows would give. A release without checkpoints, a tool or an
      * operator may have changed the storage meanwhile.
      */
-    void requireFit(StorageBackend storage) throws IOException {
+    void requireFit(RowSource storage) throws IOException {
         if (Compaction.scheduledIn(storage) > complete) {
             // The compaction may have removed a later tombstone, so its deleted key would reappear.
             throw new IOException("it is older than the last compaction");

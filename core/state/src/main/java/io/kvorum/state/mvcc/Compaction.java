@@ -1,6 +1,7 @@
 package io.kvorum.state.mvcc;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.mvcc.index.IndexCompactor;
@@ -66,15 +67,15 @@ final class Compaction {
         return scheduled;
     }
 
-    static long scheduledIn(StorageBackend backend) {
+    static long scheduledIn(RowSource backend) {
         return stored(backend, SCHEDULED);
     }
 
-    static long finishedIn(StorageBackend backend) {
+    static long finishedIn(RowSource backend) {
         return stored(backend, FINISHED);
     }
 
-    private static long stored(StorageBackend backend, Bytes name) {
+    private static long stored(RowSource backend, Bytes name) {
         Bytes value = backend.get(EngineRows.FACTS, name);
         return value == null ? NEVER : RevisionBytes.number(value);
     }

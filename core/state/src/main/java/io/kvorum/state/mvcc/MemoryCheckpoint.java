@@ -21,6 +21,11 @@ final class MemoryCheckpoint implements CheckpointFile {
     }
 
     @Override
+    public Content open() {
+        return Content.of(content);
+    }
+
+    @Override
     public OutputStream appendToDraft() {
         return draft;
     }

@@ -361,6 +361,11 @@ public final class MvccStore implements History {
         return Optional.of(new IndexCheckpoint(this, base));
     }
 
+    /** Records that the checkpoint files are being deleted. Apply lane. */
+    public void forgetCheckpoints() {
+        checkpoints.noteDeleted();
+    }
+
     CheckpointSchedule checkpoints() {
         return checkpoints;
     }

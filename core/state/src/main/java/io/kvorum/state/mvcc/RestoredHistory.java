@@ -5,7 +5,7 @@ import io.kvorum.api.answer.Rows;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.RowCursor;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.RowSource;
 import io.kvorum.state.mvcc.index.KeyIndex;
 import io.kvorum.state.mvcc.key.ClientKey;
 import io.kvorum.state.mvcc.row.RevisionBytes;
@@ -37,7 +37,7 @@ public final class RestoredHistory {
     }
 
     /** Of all rows in a storage; reads only those that the checkpoint lacks. Blocks for the disk. */
-    public static RestoredHistory of(StorageBackend storage, Optional<CheckpointFiles> checkpoint) {
+    public static RestoredHistory of(RowSource storage, Optional<CheckpointFiles> checkpoint) {
         RestoredHistory history =
                 checkpoint.map(files -> CheckpointReader.read(files, storage)).orElseGet(RestoredHistory::new);
         KeyRange later =

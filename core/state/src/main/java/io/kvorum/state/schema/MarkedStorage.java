@@ -2,14 +2,18 @@ package io.kvorum.state.schema;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.NewerDataException;
+import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.Keyspace.KeyShape;
 import io.kvorum.spi.storage.Keyspace.SizeClass;
 import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageImages;
+import io.kvorum.spi.storage.StoredRows;
 import io.kvorum.spi.storage.WriteBatch;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Wraps any backend, and stores a mark with the data version of its newest kind of row. A release that does not know that version refuses
@@ -95,16 +100,29 @@ public final class MarkedStorage extends StorageDecorator {
      * Hides the sender's mark from the reader, and returns a batch that replaces it with a mark computed from the
      * image's rows.
      */
-    private static WriteBatch replaceMark(SortedRows rows, Function<SortedRows, WriteBatch> reader, Newest newest) {
+    private WriteBatch replaceMark(SortedRows rows, Function<SortedRows, WriteBatch> reader, Newest newest) {
         List<Bytes> local = new ArrayList<>();
-        WriteBatch batch = reader.apply(new FilteredRows(rows, row -> {
+        Predicate<SortedRows> isReplicated = row -> {
             if (row.keyspace().equals(KEYSPACE)) {
                 local.add(row.key());
                 return false;
             }
             newest.add(row.keyspace(), row.key());
             return true;
-        }));
+        };
+        WriteBatch batch;
+        if (rows instanceof StoredRows stored) {
+            try (StoredRows marks = new StoredRows(stored.source(), List.of(KEYSPACE));
+                    StoredRows others = stored.without(KEYSPACE)) {
+                while (marks.next()) {
+                    local.add(marks.key());
+                }
+                kinds.forEach(kind -> newest.addFirst(kind, stored.source()));
+                batch = reader.apply(others);
+            }
+        } else {
+            batch = reader.apply(new FilteredRows(rows, isReplicated));
+        }
         local.forEach(key -> batch.delete(KEYSPACE, key));
         newest.marked = true;
         return batch.put(KEYSPACE, MARK, newest.mark());
@@ -172,6 +190,15 @@ public final class MarkedStorage extends StorageDecorator {
             if (newest > version) {
                 raise(newest);
                 marked = false;
+            }
+        }
+
+        /** Adds the first row of a kind, if there is one. */
+        void addFirst(RowKind kind, RowSource source) {
+            try (RowCursor first = source.scan(kind.keyspace(), new KeyRange(kind.prefix(), null), false, 1)) {
+                if (first.next()) {
+                    add(kind.keyspace(), first.key());
+                }
             }
         }
 

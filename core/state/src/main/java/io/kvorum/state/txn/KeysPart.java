@@ -7,7 +7,7 @@ import io.kvorum.api.etcdserverpb.CompactionResponse;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.Keyspace;
-import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.RowSource;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.mvcc.AttachmentVisitor;
@@ -32,27 +32,23 @@ public final class KeysPart implements ReplicatedPart {
     private final AttachmentVisitor leases;
     private final AttachedKeys attached;
     private final Supplier<Header> header;
-    private final Optional<CheckpointFiles> checkpoint;
 
     /**
      * @param leases hears which key hangs on which lease, when other rows were taken over; has the leases of that state then
      * @param attached as of the last executed entry
      * @param header of this member, revision not set
-     * @param checkpoint spares a start most rows
      */
     public KeysPart(
             MvccStore store,
             TxnExecutor transactions,
             AttachmentVisitor leases,
             AttachedKeys attached,
-            Supplier<Header> header,
-            Optional<CheckpointFiles> checkpoint) {
+            Supplier<Header> header) {
         this.store = store;
         this.transactions = transactions;
         this.leases = leases;
         this.attached = attached;
         this.header = header;
-        this.checkpoint = checkpoint;
     }
 
     @Override
@@ -120,7 +116,7 @@ public final class KeysPart implements ReplicatedPart {
             private RestoredHistory history = new RestoredHistory();
 
             @Override
-            public void addAll(Keyspace keyspace, StorageBackend storage) {
+            public void addAll(Keyspace keyspace, RowSource storage, Optional<CheckpointFiles> checkpoint) {
                 if (keyspace.equals(EngineRows.KEYS)) {
                     history = RestoredHistory.of(storage, checkpoint);
                 }

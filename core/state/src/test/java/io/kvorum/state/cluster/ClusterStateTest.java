@@ -20,6 +20,7 @@ import io.kvorum.tck.sim.disk.SimulatedDisk;
 import io.kvorum.tck.sim.disk.SimulatedStorageFactory;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -90,7 +91,7 @@ class ClusterStateTest {
 
         ClusterState again = new ClusterState();
         Replacement stored = again.beginReplacement();
-        stored.addAll(ClusterState.KEYSPACE, backend);
+        stored.addAll(ClusterState.KEYSPACE, backend, Optional.empty());
         stored.takeOver();
 
         assertThat(again.view()).isEqualTo(state.view());

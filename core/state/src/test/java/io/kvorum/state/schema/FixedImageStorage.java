@@ -8,7 +8,10 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.storage.StorageImages;
+import io.kvorum.spi.storage.StoredRows;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.ReplicatedState;
+import io.kvorum.state.mvcc.HeapStorage;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,9 +19,12 @@ import java.util.function.Function;
 /** An empty storage that decodes every image to the rows of one batch. */
 final class FixedImageStorage extends StorageDecorator implements StorageImages {
     private final WriteBatch content;
+    private final boolean stored;
 
-    FixedImageStorage(StorageBackend empty, WriteBatch content) {
+    /** @param stored whether the reader gets {@link StoredRows} */
+    FixedImageStorage(StorageBackend empty, WriteBatch content, boolean stored) {
         super(empty);
+        this.stored = stored;
         this.content = content;
     }
 
@@ -39,7 +45,21 @@ final class FixedImageStorage extends StorageDecorator implements StorageImages 
 
     @Override
     public LoadedRows load(InputStream image, Function<SortedRows, WriteBatch> reader) {
-        WriteBatch changes = reader.apply(new SortedRows() {
+        WriteBatch changes = reader.apply(stored ? storedRows() : streamedRows());
+        return () -> {
+            backend.apply(content);
+            backend.apply(changes);
+        };
+    }
+
+    private SortedRows storedRows() {
+        HeapStorage received = new HeapStorage();
+        received.apply(content);
+        return new StoredRows(received, ReplicatedState.keyspaces());
+    }
+
+    private SortedRows streamedRows() {
+        return new SortedRows() {
             private int row = -1;
 
             @Override
@@ -61,10 +81,6 @@ final class FixedImageStorage extends StorageDecorator implements StorageImages 
             public Bytes value() {
                 return content.value(row);
             }
-        });
-        return () -> {
-            backend.apply(content);
-            backend.apply(changes);
         };
     }
 }

@@ -13,7 +13,10 @@ import io.kvorum.state.mvcc.HeapStorage;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A storage says what it holds, so that no release opens half of it. */
 final class MarkedStorageTest {
@@ -70,11 +73,12 @@ final class MarkedStorageTest {
         assertThat(held(storage)).isEqualTo(2);
     }
 
-    @Test
-    void theSendersMarkInAnImageIsHiddenAndReplaced() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSendersMarkInAnImageIsHiddenAndReplaced(boolean stored) {
         WriteBatch sent = row(NEW).put(MarkedStorage.KEYSPACE, MARK, Bytes.wrap(new byte[] {0, 0, 0, 99}))
                 .put(MarkedStorage.KEYSPACE, Bytes.utf8("later"), Bytes.EMPTY);
-        MarkedStorage marked = new MarkedStorage(new FixedImageStorage(storage, sent), KINDS);
+        MarkedStorage marked = new MarkedStorage(new FixedImageStorage(storage, sent, stored), KINDS);
         List<Bytes> read = new ArrayList<>();
 
         marked.images()
@@ -94,17 +98,18 @@ final class MarkedStorageTest {
         assertThat(held(storage)).isEqualTo(7);
     }
 
-    @Test
-    void anImageWithUnknownRowsOrOfAnotherEntryIsRejected() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anImageWithUnknownRowsOrOfAnotherEntryIsRejected(boolean stored) {
         WriteBatch sent = new WriteBatch();
         new AppliedRow(5, 1, 0).write(sent);
-        ReplicatedState state = ReplicatedState.open(new FixedImageStorage(storage, sent));
-        state.loadImage(InputStream.nullInputStream(), 5).close();
+        ReplicatedState state = ReplicatedState.open(new FixedImageStorage(storage, sent, stored));
+        state.loadImage(InputStream.nullInputStream(), 5, Optional.empty()).close();
 
-        assertThatThrownBy(() -> state.loadImage(InputStream.nullInputStream(), 6))
+        assertThatThrownBy(() -> state.loadImage(InputStream.nullInputStream(), 6, Optional.empty()))
                 .hasMessageContaining("is at entry 5");
         sent.put(EngineRows.FACTS, Bytes.utf8("of a later release"), Bytes.EMPTY);
-        assertThatThrownBy(() -> state.loadImage(InputStream.nullInputStream(), 5))
+        assertThatThrownBy(() -> state.loadImage(InputStream.nullInputStream(), 5, Optional.empty()))
                 .hasMessageContaining("unknown kind");
     }
 }

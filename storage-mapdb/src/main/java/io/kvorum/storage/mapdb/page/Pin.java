@@ -122,6 +122,19 @@ public final class Pin {
         return present;
     }
 
+    /** Copies a verified page as it was when it was pinned. Any thread. */
+    public void copy(long number, ByteBuffer target) {
+        target.put(page(number));
+        requireWhole();
+    }
+
+    /** Whether a page has never been written, and so was all zeros when it was pinned. Any thread. */
+    public boolean isUnwritten(long number) {
+        // In this order: a commit sets the checksum before it drops the page from memory.
+        return store.table().head(number) == null
+                && PageTable.checksum(store.table().seal(number)) == PageChecksum.NEVER_WRITTEN;
+    }
+
     private byte[] kept(long number) {
         long[] chunk = (long[]) CHUNKS.getAcquire(places, (int) (number >>> CHUNK_SHIFT));
         long place = chunk == null ? ABSENT : (long) PLACES.getAcquire(chunk, inChunk(number));

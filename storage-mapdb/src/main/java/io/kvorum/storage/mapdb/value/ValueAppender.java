@@ -2,6 +2,7 @@ package io.kvorum.storage.mapdb.value;
 
 import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class ValueAppender {
     }
 
     /** After a failure, the same position may be written again. */
-    synchronized void write(int number, long position, ValueRecord record) throws IOException {
+    synchronized void write(int number, long position, ByteBuffer bytes) throws IOException {
         VolumeFile file = active;
         if (file == null || number != activeNumber) {
             finishFile();
@@ -36,8 +37,9 @@ final class ValueAppender {
             activeNumber = number;
             hasNewNames = true;
         }
-        file.write(record.toByteBuffer(), position);
-        unsyncedBytes += record.length();
+        int length = bytes.remaining();
+        file.write(bytes, position);
+        unsyncedBytes += length;
     }
 
     /** The next sync closes the file that was written last. */

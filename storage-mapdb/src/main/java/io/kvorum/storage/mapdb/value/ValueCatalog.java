@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mapdb.BTreeMap;
 import org.mapdb.DB;
@@ -23,6 +24,10 @@ public final class ValueCatalog {
             "[this store is not damaged and the member need not be replaced: it has value files"
                     + " (MapDB storage format 2) and needs a later release of Kvorum. To roll back, see 'Value files' in docs/data.md"
                     + " of that release]-1-1-SMALL";
+
+    /** The names under which MapDB records the serializers of this tree. It does not record those of the other trees. */
+    public static final Set<String> SERIALIZERS =
+            Set.of("org.mapdb.Serializer#INTEGER", "org.mapdb.Serializer#LONG_ARRAY");
 
     private static final long FORMAT = 2;
 
@@ -76,9 +81,16 @@ public final class ValueCatalog {
         for (ValueFile file : files) {
             if (tree == null) {
                 tree = maker().create();
-                tree.put(HEADER, new long[] {FORMAT, identity.directory(), identity.marker()});
+                replaceIdentity(identity);
             }
             tree.put(file.number(), new long[] {file.bytes(), file.liveBytes(), file.liveValueBytes()});
+        }
+    }
+
+    /** Ties the store to other value files. Does nothing in a store of format 1. */
+    public void replaceIdentity(Identity identity) {
+        if (tree != null) {
+            tree.put(HEADER, new long[] {FORMAT, identity.directory(), identity.marker()});
         }
     }
 

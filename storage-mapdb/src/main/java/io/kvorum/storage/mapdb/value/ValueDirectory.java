@@ -133,9 +133,14 @@ public final class ValueDirectory {
         return read(file.number(), position, recordBytes);
     }
 
-    /** Eviction from the cache, or an interrupt of any reader, closes the file for all its readers, which then reopen it. */
     private byte[] readBytes(int number, long position, int length) {
         ByteBuffer target = ByteBuffer.allocate(length);
+        fill(number, position, target);
+        return target.array();
+    }
+
+    /** Eviction from the cache, or an interrupt of any reader, closes the file for all its readers, which then reopen it. */
+    void fill(int number, long position, ByteBuffer target) {
         boolean interrupted = false;
         try {
             while (true) {
@@ -158,7 +163,6 @@ public final class ValueDirectory {
         if (target.hasRemaining()) {
             throw damaged(number, position, "it ends inside the record");
         }
-        return target.array();
     }
 
     private synchronized VolumeFile opened(int number) {

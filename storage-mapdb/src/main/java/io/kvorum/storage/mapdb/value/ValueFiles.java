@@ -5,6 +5,7 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,10 +76,22 @@ public final class ValueFiles {
 
     /** Writer: adopts the files of a committed catalog. Appending continues in the last of them. */
     public void load(ValueCatalog catalog) {
-        for (ValueFile file : catalog.files()) {
-            update(empty(file.number()), file);
-            active = file.number();
-        }
+        catalog.files().forEach(this::adopt);
+    }
+
+    /** Writer: stores part of a file from another store with the same marker, before the file is {@linkplain #adopt adopted}. */
+    public void write(ValueFile file, long position, ByteBuffer bytes) throws IOException {
+        appender.write(file.number(), position, bytes);
+    }
+
+    /** Writer: adds an existing file, whose number is higher than those of the others. */
+    public void adopt(ValueFile file) {
+        update(empty(file.number()), file);
+        active = file.number();
+    }
+
+    public long marker() {
+        return identity.marker();
     }
 
     /** Writer: fails if a file is missing or truncated, and deletes the files that a crash left behind. */
@@ -115,7 +128,7 @@ public final class ValueFiles {
     /** Writer: appends a record and returns the reference to it. A failure changes nothing. */
     public Bytes append(ValueRecord record) throws IOException {
         ValueFile file = files.getOrDefault(active, empty(active));
-        appender.write(file.number(), file.bytes(), record);
+        appender.write(file.number(), file.bytes(), record.toByteBuffer());
         ValueReference reference =
                 new ValueReference(file.number(), (int) file.bytes(), record.length(), record.valueBytes());
         ValueFile grown = file.plus(reference);

@@ -69,6 +69,23 @@ public final class ValueReader implements AutoCloseable {
         }
     }
 
+    /** Copies from a file until it ends or {@code target} is full. Bytes that follow those which the verifier has seen are verified. */
+    public void copy(ValueFile file, long position, ByteBuffer target, RecordVerifier verifier) {
+        int count = (int) Math.min(target.remaining(), file.bytes() - position);
+        ByteBuffer block = target.slice(target.position(), count);
+        try {
+            directory.fill(file.number(), position, block);
+            long seen = verifier.position() - position;
+            if (seen >= 0 && !verifier.add(block.position((int) Math.min(seen, count)))) {
+                throw directory.damaged(
+                        file.number(), verifier.recordStart(), "the record does not match its checksum");
+            }
+        } catch (StorageCorruptionException damage) {
+            throw readers.report(this, damage);
+        }
+        target.position(target.position() + count);
+    }
+
     /** Whether {@code stored} refers to the record at {@code position}. */
     public boolean refersTo(@Nullable Bytes stored, ValueFile file, long position) {
         ValueReference reference = stored == null ? null : ValueReference.decode(stored, marker);

@@ -9,6 +9,7 @@ import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.storage.StorageImages;
+import io.kvorum.spi.storage.StoredRows;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.Await;
 import java.io.ByteArrayInputStream;
@@ -216,6 +217,13 @@ final class ImageChecks {
         return rows -> {
             while (rows.next()) {
                 read.add(new StorageRow(rows.keyspace(), rows.key(), rows.value()));
+            }
+            if (rows instanceof StoredRows stored) {
+                assertThat(read.stream()
+                                .allMatch(row ->
+                                        row.value().equals(stored.source().get(row.keyspace(), row.key()))))
+                        .as("the source of StoredRows finds each row by its key")
+                        .isTrue();
             }
             return changes;
         };

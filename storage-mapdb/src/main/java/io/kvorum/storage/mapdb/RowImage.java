@@ -14,8 +14,18 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** A snapshot in the format of {@link MapDbImages}. Measuring it reads only the trees, whose references include the records' sizes. */
-final class MapDbImage implements StorageImage {
+/**
+ * A snapshot as its live rows. Large values stay compressed, as the records of their value files. Measuring it reads only the trees, whose
+ * references include the records' sizes. This is the only layout of format 1. Numbers are big-endian.
+ *
+ * <pre>
+ * image := chunk* end
+ * chunk := size of the rows (4) · checksum (4) · index of the keyspace (4) · row*
+ * row   := 1 for a record, 0 for a value (1) · key size (2) · key · size (4) · record or value
+ * end   := a chunk without rows
+ * </pre>
+ */
+final class RowImage implements StorageImage {
     private static final int CHUNKS_PER_STEP = 16;
 
     /** Enough for a few members that receive different parts of the image at the same time. */
@@ -33,7 +43,7 @@ final class MapDbImage implements StorageImage {
 
     private record Chunk(long position, int keyspace, Bytes from, int rowBytes) {}
 
-    MapDbImage(MapDbSnapshot snapshot, List<Keyspace> keyspaces) {
+    RowImage(MapDbSnapshot snapshot, List<Keyspace> keyspaces) {
         this.snapshot = snapshot;
         this.keyspaces = keyspaces;
     }

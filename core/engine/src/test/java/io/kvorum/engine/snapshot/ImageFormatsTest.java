@@ -29,12 +29,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ImageFormatsTest {
     @ParameterizedTest
     @CsvSource({
-        "UNREACHABLE, 0, mine, true",
-        "UNREACHABLE, 0, other, false",
-        "UNREACHABLE, 10, mine, true",
-        "UNREACHABLE, 1000000, mine, false",
-        "REFUSED, 1, mine, false",
-        "UNKNOWN, 1, mine, false"
+        "UNREACHABLE, 0, 2 mine, true",
+        "UNREACHABLE, 0, mine, false",
+        "UNREACHABLE, 0, 2 other, false",
+        "UNREACHABLE, 10, 2 mine, true",
+        "UNREACHABLE, 1000000, 2 mine, false",
+        "REFUSED, 1, 2 mine, false",
+        "UNKNOWN, 1, 2 mine, false"
     })
     void onlyAnUnreachableMemberIsAskedAgainForAFewSeconds(
             Outcome outcome, int failures, String format, boolean expected) {

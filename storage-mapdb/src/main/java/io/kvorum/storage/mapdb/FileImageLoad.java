@@ -58,6 +58,8 @@ final class FileImageLoad {
     private <T> T read(Generation generation, Function<SortedRows, T> reader) {
         try (MapDbSnapshot snapshot = generation.snapshot(Long.MAX_VALUE);
                 StoredRows rows = new StoredRows(snapshot, keyspaces)) {
+            // Scanning all rows can take minutes, and must not outlive the storage.
+            snapshot.checkEachRow(storage::usable);
             return reader.apply(rows);
         }
     }

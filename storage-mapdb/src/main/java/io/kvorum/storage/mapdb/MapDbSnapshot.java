@@ -28,6 +28,8 @@ final class MapDbSnapshot implements StorageSnapshot {
 
     private final Map<Keyspace, Tree> trees = new HashMap<>();
 
+    private volatile Runnable rowCheck = () -> {};
+
     MapDbSnapshot(Pin pin, ValueReader values, List<Keyspace> keyspaces, long approximateBytes) {
         this.pin = pin;
         this.values = values;
@@ -65,13 +67,23 @@ final class MapDbSnapshot implements StorageSnapshot {
     RowCursor scanStored(Keyspace keyspace, KeyRange range, boolean descending, int limit, Runnable end) {
         pin.requireWhole();
         try {
-            return tree(keyspace).scan(range, descending, limit, pin::requireWhole, end);
+            return tree(keyspace).scan(range, descending, limit, this::checkRow, end);
         } catch (IllegalArgumentException notDeclared) {
             throw notDeclared;
         } catch (RuntimeException | Error failed) {
             pin.requireWhole();
             throw Damage.of("the snapshot's rows from " + range.from() + " of keyspace " + keyspace.name(), failed);
         }
+    }
+
+    /** Sets a check that runs after each row of a scan, and throws to stop it. */
+    void checkEachRow(Runnable check) {
+        rowCheck = check;
+    }
+
+    private void checkRow() {
+        pin.requireWhole();
+        rowCheck.run();
     }
 
     Pin pin() {

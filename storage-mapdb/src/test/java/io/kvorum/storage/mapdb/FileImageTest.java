@@ -11,7 +11,9 @@ import io.kvorum.spi.storage.StorageImage;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.storage.mapdb.tree.Tree;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -100,6 +102,25 @@ final class FileImageTest {
             }
             install(receiver.storage, image);
             assertThat(receiver.rows()).isEqualTo(rows(0, 20));
+        }
+    }
+
+    /** Without a checkpoint, the reader scans all rows after the last byte has arrived, so closing the stream cannot stop it. */
+    @Test
+    void closingTheStorageStopsTheReader() {
+        try (SimulatedStore sender = open("sender");
+                SimulatedStore receiver = open("receiver")) {
+            sender.put(rows(0, 20));
+            InputStream image = new ByteArrayInputStream(fileImageOf(sender));
+
+            assertThatThrownBy(() -> receiver.storage.images().orElseThrow().load(image, rows -> {
+                        rows.next();
+                        receiver.storage.close();
+                        rows.next();
+                        return new WriteBatch();
+                    }))
+                    .hasMessage("the storage is closed");
+            assertThat(directory.resolve("receiver")).isDirectoryNotContaining("glob:**-2");
         }
     }
 

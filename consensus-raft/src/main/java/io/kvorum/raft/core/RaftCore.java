@@ -162,6 +162,11 @@ public final class RaftCore extends Protocol implements Transitions {
         return role instanceof Leader && member.majority().isOnly(member.self()) && member.hasCommittedInTerm();
     }
 
+    @Override
+    protected boolean sendsEntriesOnlyAsLeader() {
+        return true;
+    }
+
     /** To whom leadership is being handed. */
     @Override
     public Optional<MemberId> transferTarget() {

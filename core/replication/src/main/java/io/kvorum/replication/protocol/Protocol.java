@@ -118,6 +118,11 @@ public abstract class Protocol {
         return false;
     }
 
+    /** Whether only a leader reads delivered entries from the log. If so, few are cached beyond those that its followers need. */
+    protected boolean sendsEntriesOnlyAsLeader() {
+        return false;
+    }
+
     /** For a metric: the ticks that this member waited for its latest leader; 0 if they are not counted. */
     public int leaderWaitTicks() {
         return 0;
@@ -313,11 +318,13 @@ public abstract class Protocol {
     }
 
     private void evict() {
-        Replicator leader = replicator();
-        member.log()
-                .evict(
-                        member.isAlone() ? 0 : member.limits().cacheBytesMax(),
-                        leader == null ? Long.MAX_VALUE : leader.firstNeededInMemory());
+        long cacheBytesMax = member.isAlone() ? 0 : member.limits().cacheBytesMax();
+        if (sendsEntriesOnlyAsLeader()) {
+            Replicator leader = replicator();
+            member.log().evict(cacheBytesMax, leader == null ? Long.MAX_VALUE : leader.firstNeededInMemory());
+        } else {
+            member.log().evict(cacheBytesMax);
+        }
     }
 
     private Optional<SnapshotMeta> takeInstall() {

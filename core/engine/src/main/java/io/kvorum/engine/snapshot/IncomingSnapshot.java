@@ -123,12 +123,15 @@ final class IncomingSnapshot implements SnapshotSink {
         if (!isActive() || loaded.isDone()) {
             return;
         }
-        if (received < meta.bytes() && runtime.clock().nanoseconds() - receivedAt >= IDLE_TIMEOUT.toNanos()) {
+        long idleNanos = received < meta.bytes() ? runtime.clock().nanoseconds() - receivedAt : 0;
+        if (idleNanos >= IDLE_TIMEOUT.toNanos()) {
             LOG.warn("discarding the snapshot at entry {}, because its sender has stopped sending it", meta.index());
             cancelLoad();
             return;
         }
-        LOG.info("receiving the snapshot at entry {}: {}", meta.index(), progress());
+        if (idleNanos < REPORT_INTERVAL.toNanos()) {
+            LOG.info("receiving the snapshot at entry {}: {}", meta.index(), progress());
+        }
         runtime.schedule(applyLane, REPORT_INTERVAL, this::report);
     }
 

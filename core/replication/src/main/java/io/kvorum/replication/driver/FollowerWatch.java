@@ -2,6 +2,7 @@ package io.kvorum.replication.driver;
 
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.SnapshotProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class FollowerWatch {
         private long contact;
         private int ticksSilent;
         private long lag = Long.MAX_VALUE;
+        private long snapshotBytes;
         private int ticksBehind;
         private boolean silent;
         private boolean warned;
@@ -53,6 +55,15 @@ final class FollowerWatch {
             Followed followed = followers.computeIfAbsent(peer.id(), newcomer -> new Followed());
             watchContact(peer, followed);
             watchLag(peer, followed, Math.max(0, lastIndex - peer.matchIndex()));
+        }
+    }
+
+    /** A snapshot transfer counts as catching up while it gets further than any earlier attempt. */
+    void noteTransfer(MemberId follower, SnapshotProgress transfer) {
+        Followed followed = followers.get(follower);
+        if (followed != null && transfer.bytes() > followed.snapshotBytes) {
+            followed.snapshotBytes = transfer.bytes();
+            followed.ticksBehind = 0;
         }
     }
 
@@ -91,6 +102,9 @@ final class FollowerWatch {
     private void watchLag(ConsensusStatus.Peer peer, Followed followed, long lag) {
         boolean nearer = lag < followed.lag;
         followed.lag = lag;
+        if (nearer) {
+            followed.snapshotBytes = 0;
+        }
         followed.ticksBehind = lag <= entriesMax || nearer || followed.silent ? 0 : followed.ticksBehind + 1;
         if (followed.ticksBehind == ticksMax && !followed.behind) {
             followed.behind = true;

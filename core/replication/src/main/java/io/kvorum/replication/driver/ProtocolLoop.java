@@ -157,6 +157,7 @@ final class ProtocolLoop {
         status.publishPeers(followers);
         peers.publishStatistics(followers);
         logWatch.tick(logLacksSpace, givenSequence, storedSequence, leads && !followers.isEmpty());
+        snapshots.progress().forEach(followerWatch::noteTransfer);
         followerWatch.tick(followers, core.lastIndex());
         status.publishTick(new Troubles(
                 logWatch.lacksSpace(), logWatch.stalled(), followerWatch.silent(), followerWatch.behind()));

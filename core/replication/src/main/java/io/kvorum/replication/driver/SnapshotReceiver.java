@@ -136,7 +136,10 @@ final class SnapshotReceiver {
             if (failure == null) {
                 onSealed.accept(this);
             } else {
-                LOG.warn("the received snapshot at entry {} is damaged; it will be sent again", meta.index());
+                LOG.warn(
+                        "the snapshot at entry {} was not loaded, and will be sent again: {}",
+                        meta.index(),
+                        failure.getMessage());
                 sink.abort();
             }
         }

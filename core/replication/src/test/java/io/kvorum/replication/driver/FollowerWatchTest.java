@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.SnapshotProgress;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,5 +92,21 @@ final class FollowerWatchTest {
         assertThat(watch.silent()).containsExactly(ONE);
         watch.tick(List.of(), 5);
         assertThat(watch.silent()).isEmpty();
+    }
+
+    @Test
+    void aSnapshotTransferCountsAsCatchingUpUnlessItKeepsStartingOver() {
+        receivesSnapshot();
+        assertThat(watch.behind()).isEmpty();
+
+        receivesSnapshot();
+        assertThat(watch.behind()).containsExactly(ONE);
+    }
+
+    private void receivesSnapshot() {
+        for (int bytes = 0; bytes < 3 * PATIENCE; bytes++) {
+            watch.noteTransfer(ONE, new SnapshotProgress(bytes, 1_000, Duration.ZERO));
+            answers(5, 10_000);
+        }
     }
 }

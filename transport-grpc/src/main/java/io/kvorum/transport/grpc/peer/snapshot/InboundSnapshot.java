@@ -151,7 +151,7 @@ final class InboundSnapshot extends ServerCall.Listener<SnapshotPart> {
                 case HEAD, MALFORMED -> abort("a snapshot chunk is malformed");
             }
         } catch (RuntimeException failure) {
-            LOG.warn("cannot write the snapshot received from member {}", from, failure);
+            LOG.warn("cannot write the snapshot received from member {}: {}", from, failure.getMessage());
             refuse(failure);
         }
     }

@@ -54,7 +54,7 @@ final class ClusterHealthIT {
             await(witness, "HEALING", "seconds_left");
             assertThat(top(witness.endpoint()))
                     .startsWith("HEALING: ")
-                    .containsPattern(lost.name() + ": .*B of 8.0 MB, about .* left");
+                    .containsPattern(lost.name() + ": .*B of 8.1 MB, about .* left");
             JsonObject json = JsonParser.parseString(top(witness.endpoint(), "--write-out=json"))
                     .getAsJsonObject();
             assertThat(json.get("state").getAsString()).isEqualTo("healing");

@@ -268,7 +268,16 @@ final class Browser implements AutoCloseable {
     @Override
     public void close() {
         page.close();
+        List<ProcessHandle> children = ProcessHandle.of(process.pid()).stream()
+                .flatMap(ProcessHandle::descendants)
+                .toList();
         process.stop();
+        // Child processes outlive the browser, and would write to its directory while the test deletes it.
+        children.forEach(ProcessHandle::destroyForcibly);
+        // An orphan that has not been reaped still counts as alive, but has no command.
+        Await.until(
+                () -> "the exit of the browser's child processes",
+                () -> children.stream().allMatch(child -> child.info().command().isEmpty()));
         // Links that lead out of the directory.
         List.of("SingletonLock", "SingletonCookie", "SingletonSocket")
                 .forEach(link -> directory.resolve(link).toFile().delete());

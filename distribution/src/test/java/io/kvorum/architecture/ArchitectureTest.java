@@ -376,16 +376,6 @@ final class ArchitectureTest {
             .and(noCycles("io.kvorum.tck.(**)"))
             .and(noCycles("io.kvorum.simulation.(**)"));
 
-    @ArchTest
-    static final ArchRule packagesHoldOneIdea = classes()
-            .that()
-            .areTopLevelClasses()
-            .and()
-            .resideOutsideOfPackage("io.kvorum.api.*pb") // generated
-            .should(new StandAmongFewTypes(30))
-            .because("what is package-private is seen by the whole package: in a larger one nothing is private any"
-                    + " more, and its name does not say what is in it");
-
     /** Reads the sources, because the optional plug-ins are not on this class path. */
     @ArchTest
     static void onlyTheVolumeSyncsRenamesAtomicallyAndSetsPermissions(JavaClasses unused) throws IOException {

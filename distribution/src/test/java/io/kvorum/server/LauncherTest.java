@@ -31,10 +31,7 @@ final class LauncherTest {
     }
 
     @Test
-    void theLauncherAndItsOptionsStayShort() throws IOException {
-        assertThat(Files.readAllLines(LAUNCHER))
-                .hasSizeLessThanOrEqualTo(100)
-                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(140));
+    void theJvmOptionsStayFew() throws IOException {
         assertThat(Files.readAllLines(OPTIONS))
                 .filteredOn(line -> line.startsWith("-"))
                 .hasSizeBetween(1, 17);

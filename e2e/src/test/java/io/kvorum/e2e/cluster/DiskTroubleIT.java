@@ -34,8 +34,12 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three real members with small heaps. Each disk of the first one fills up or hangs in turn, while it leads and while it follows. */
+/**
+ * Three real members with small heaps. Each disk of the first one fills up or hangs in turn, while it leads and while it follows. The
+ * second one has {@code --wal=file}, and its log's disk hangs too.
+ */
 @TestInstance(Lifecycle.PER_CLASS)
 public class DiskTroubleIT {
     private static final int VALUE_BYTES = 500_000;
@@ -43,6 +47,7 @@ public class DiskTroubleIT {
     private final Random random = new Random(1);
     private final Deque<Runnable> cleanups = new ArrayDeque<>();
     private SmallDisk logDisk;
+    private SmallDisk fileLogDisk;
     private SmallDisk storageDisk;
     private TestCluster cluster;
     private TestMember victim;
@@ -52,6 +57,8 @@ public class DiskTroubleIT {
     void start(@TempDir Path directory) {
         logDisk = SmallDisk.mount(directory.resolve("log-disk"), 128, "ext4");
         cleanups.push(logDisk::close);
+        fileLogDisk = SmallDisk.mount(directory.resolve("file-log-disk"), 1024, "ext4");
+        cleanups.push(fileLogDisk::close);
         storageDisk = SmallDisk.mount(directory.resolve("n1"), 768, "ext4");
         cleanups.push(storageDisk::close);
         List<String> flags = List.of(
@@ -60,12 +67,15 @@ public class DiskTroubleIT {
                 "--storage-mapdb-uncommitted-bytes-max=1m");
         List<String> withLogDisk = new ArrayList<>(flags);
         withLogDisk.add("--wal-dir=" + logDisk.root().resolve("wal"));
+        List<String> withFileLog = List.of(
+                Clusters.FAST_ELECTIONS,
+                "--wal=file",
+                "--wal-dir=" + fileLogDisk.root().resolve("wal"));
         cluster = Clusters.start(
                 directory,
-                List.of(withLogDisk, flags, flags),
+                List.of(withLogDisk, withFileLog, flags),
                 Map.of("KVORUM_JAVA_OPTS", PackagedServer.javaOptions("-Xmx256m")));
         cleanups.push(cluster::close);
-        victim = cluster.member(1);
         healthy = cluster.member(3);
     }
 
@@ -75,14 +85,33 @@ public class DiskTroubleIT {
     }
 
     @ParameterizedTest(name = "{0} disk, leader: {1}")
-    @CsvSource({"log, true", "log, false", "storage, true", "storage, false"})
-    void aDiskHangs(String which, boolean leads) throws IOException {
+    @CsvSource({"file log, true, log", "file log, false, log", "storage, true, storage", "storage, false, storage"})
+    void aDiskHangs(String which, boolean leads, String owner) throws IOException {
         SmallDisk disk = prepare(which, leads);
         disk.setFrozen(true);
         try {
             Await.until(victim::log, () -> {
                 tryPut();
-                return which.equals("log") ? !respondsAsReady() : isStalled();
+                return isStalled();
+            });
+            requireStallToBeReported("the member is stalled", "check the " + owner + "'s disk");
+            requireOthersToServe();
+        } finally {
+            disk.setFrozen(false);
+        }
+        awaitRecovery();
+    }
+
+    /** A write to the mapped file hangs in a page fault, which stops the whole JVM at its next safepoint, so probes get no reason. */
+    @ParameterizedTest(name = "leader: {0}")
+    @ValueSource(booleans = {true, false})
+    void theDiskOfAMappedLogHangs(boolean leads) throws IOException {
+        SmallDisk disk = prepare("log", leads);
+        disk.setFrozen(true);
+        try {
+            Await.until(victim::log, () -> {
+                tryPut();
+                return !respondsAsReady();
             });
             requireOthersToServe();
         } finally {
@@ -101,8 +130,7 @@ public class DiskTroubleIT {
                 tryPut();
                 return isStalled();
             });
-            assertThat(Http.get(victim.endpoint() + "/readyz").body()).contains("the member is stalled");
-            assertThat(Http.get(victim.endpoint() + "/health").statusCode()).isEqualTo(503);
+            requireStallToBeReported("the member is stalled");
             requireOthersToServe();
             write(furtherPuts);
         } finally {
@@ -119,11 +147,18 @@ public class DiskTroubleIT {
     }
 
     private SmallDisk prepare(String which, boolean leads) {
-        cluster.transferLeadership(leads ? victim : cluster.member(2));
-        return which.equals("log") ? logDisk : storageDisk;
+        boolean first = !which.equals("file log");
+        victim = cluster.member(first ? 1 : 2);
+        cluster.transferLeadership(leads ? victim : cluster.member(first ? 2 : 1));
+        return Map.of("log", logDisk, "file log", fileLogDisk, "storage", storageDisk)
+                .get(which);
     }
 
-    /** A write to the log's mapped file hangs in a page fault, which stops the whole JVM at its next safepoint. */
+    private void requireStallToBeReported(String... reason) {
+        assertThat(Http.get(victim.endpoint() + "/readyz").body()).contains(reason);
+        assertThat(Http.get(victim.endpoint() + "/health").statusCode()).isEqualTo(503);
+    }
+
     private boolean respondsAsReady() {
         try {
             HttpURLConnection probe = (HttpURLConnection)

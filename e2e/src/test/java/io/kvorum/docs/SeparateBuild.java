@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * A Maven of its own, as somebody else would run it: with the artifacts of this build, in a repository that has nothing else
  * of ours. Libraries come from the repository of the outer build, never from the network.
  */
-final class SeparateBuild {
+public final class SeparateBuild {
     private static final String VERSION = PackagedServer.VERSION;
     private static final long LIMIT_MINUTES = 15;
     private static final Path MODULES = Path.of("..");
@@ -28,7 +28,7 @@ final class SeparateBuild {
     private final Path repository;
 
     /** Does in {@code directory} what {@code mvn install} would do; skips the test where there is nothing to install. */
-    SeparateBuild(Path directory) throws IOException {
+    public SeparateBuild(Path directory) throws IOException {
         this.directory = directory;
         this.repository = directory.resolve("repository");
         assumeTrue(System.getProperty("maven.home") != null, "the tests do not run inside Maven");
@@ -108,7 +108,7 @@ final class SeparateBuild {
     }
 
     /** Runs it; gives what it has printed. */
-    String run(Path project, String... goals) throws IOException, InterruptedException {
+    public String run(Path project, String... goals) throws IOException, InterruptedException {
         return run(0, project, goals);
     }
 

@@ -46,6 +46,11 @@ record Release(Path folder) {
         return folder.resolve("programs.jar");
     }
 
+    /** The project that the archetype of an extension point generated. Not every release has one. */
+    Path project(String point) {
+        return folder.resolve(point + "-project.zip");
+    }
+
     /** The version of the plug-in interface. */
     int spiVersion() {
         try {

@@ -11,12 +11,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /** A data directory among the test data, packed. Its files are mostly zeros, which take no space when they are unpacked. */
-final class PackedDirectory {
+public final class PackedDirectory {
     private static final int PIECE_BYTES = 1 << 16;
 
     private PackedDirectory() {}
 
-    static void unpack(InputStream packed, Path directory) throws IOException {
+    public static void unpack(InputStream packed, Path directory) throws IOException {
         try (ZipInputStream entries = new ZipInputStream(packed)) {
             for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
                 Path path = directory.resolve(entry.getName());

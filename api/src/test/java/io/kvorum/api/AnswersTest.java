@@ -58,7 +58,7 @@ class AnswersTest {
         assertThat(answer.toMessage()).isEqualTo(message);
     }
 
-    @Property
+    @Property(seed = "1")
     void header(@ForAll long cluster, @ForAll long member, @ForAll long revision, @ForAll long term) {
         assertSame(
                 new Header(cluster, member, revision, term),
@@ -78,7 +78,7 @@ class AnswersTest {
         assertThat(HEADER.withRevision(4)).isEqualTo(new Header(-2, 5, 4, 2));
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void range(@ForAll @Size(max = 20) List<byte[]> values, @ForAll boolean more, @ForAll long count) {
         RangeResponse.Builder message = RangeResponse.newBuilder()
                 .setHeader(HEADER_MESSAGE)

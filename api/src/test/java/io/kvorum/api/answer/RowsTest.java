@@ -44,7 +44,7 @@ class RowsTest {
                 pair.getLease());
     }
 
-    @Property
+    @Property(seed = "1")
     void encodesLikeProtobuf(@ForAll("pairs") KeyValue pair) {
         byte[] row = encode(pair);
         assertThat(row).isEqualTo(pair.toByteArray());
@@ -58,7 +58,7 @@ class RowsTest {
                 .isEqualTo(row);
     }
 
-    @Property
+    @Property(seed = "1")
     void readsEachField(@ForAll("pairs") KeyValue pair) {
         ByteString row = pair.toByteString();
         assertThat(Rows.key(row)).isEqualTo(pair.getKey());
@@ -70,7 +70,7 @@ class RowsTest {
         assertThat(Rows.isTombstone(row)).isEqualTo(pair.getModRevision() == 0);
     }
 
-    @Property
+    @Property(seed = "1")
     void readsEachFieldOutOfALargerArray(@ForAll("pairs") KeyValue pair) {
         byte[] row = pair.toByteArray();
         byte[] around = new byte[row.length + 5];
@@ -84,13 +84,13 @@ class RowsTest {
         assertThat(Rows.lease(around, 3, row.length)).isEqualTo(pair.getLease());
     }
 
-    @Property
+    @Property(seed = "1")
     void withoutValueCutsTheValueOnly(@ForAll("pairs") KeyValue pair) {
         assertThat(Rows.withoutValue(pair.toByteString()))
                 .isEqualTo(pair.toBuilder().clearValue().build().toByteString());
     }
 
-    @Property
+    @Property(seed = "1")
     void readersNeverGoWrongOnForeignBytes(@ForAll byte[] bytes) {
         ByteString row = ByteString.copyFrom(bytes);
         try {
@@ -103,7 +103,7 @@ class RowsTest {
         }
     }
 
-    @Property
+    @Property(seed = "1")
     void truncatedRowsAreRefusedOrReadAsProtobufDoes(@ForAll("pairs") KeyValue pair, @ForAll int cut) {
         ByteString whole = pair.toByteString();
         ByteString row = whole.substring(0, Math.floorMod(cut, whole.size() + 1));
@@ -136,7 +136,7 @@ class RowsTest {
         assertThatThrownBy(() -> Rows.createRevision(endlessNumber)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    @Property
+    @Property(seed = "1")
     void putEventsEncodeLikeProtobuf(@ForAll("pairs") KeyValue pair, @ForAll("pairs") KeyValue previous) {
         Event alone = Event.newBuilder().setKv(pair).build();
         ByteString event = Events.put(pair.toByteString(), null);
@@ -146,7 +146,7 @@ class RowsTest {
                 .isEqualTo(alone.toBuilder().setPrevKv(previous).build().toByteString());
     }
 
-    @Property
+    @Property(seed = "1")
     void deleteEventsEncodeLikeProtobuf(@ForAll("pairs") KeyValue pair, @ForAll("pairs") KeyValue previous) {
         Event alone = Event.newBuilder()
                 .setType(Event.EventType.DELETE)

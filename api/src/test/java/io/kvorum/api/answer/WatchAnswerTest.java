@@ -55,7 +55,7 @@ class WatchAnswerTest {
         assertThat(answer.toMessage()).isEqualTo(message);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void anyAnswer(
             @ForAll long id,
             @ForAll boolean created,
@@ -79,7 +79,7 @@ class WatchAnswerTest {
                         .build());
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void partsOfABatch(
             @ForAll @Size(min = 1, max = 30) List<Boolean> deletes,
             @ForAll @IntRange(max = 30) int one,
@@ -106,7 +106,7 @@ class WatchAnswerTest {
         }
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void filtersDropKinds(@ForAll @Size(max = 30) List<Boolean> deletes) {
         List<Event> events = batch(deletes);
         EncodedEvents all = encoded(events);

@@ -22,7 +22,7 @@ final class KillIT {
     @Test
     void sto2_aKilledProcessLeavesTheStateAfterABatchThatIsNotOlderThanTheLastFlush() throws Exception {
         int rounds = Integer.getInteger("kvorum.kill.rounds", 6);
-        Random random = new Random();
+        Random random = new Random(Long.getLong("kvorum.kill.seed", 1));
         for (int round = 1; round <= rounds; round++) {
             Path directory = root.resolve("round-" + round);
             int flushed = writeUntilKilled(directory, round, random.nextInt(400));

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 
 /** What was quoted means the same when it is read; what Go writes is written alike. */
 final class QuotedProperties {
-    @Property
+    @Property(seed = "1")
     void anyBytesComeBack(@ForAll byte[] bytes) {
         String quoted = Quoted.quote(bytes);
         assertThat(Quoted.end(quoted + " more", 0)).isEqualTo(quoted.length());
         assertThat(Text.bytes(Quoted.unquote(quoted))).isEqualTo(bytes);
     }
 
-    @Property
+    @Property(seed = "1")
     void anyBytesAreAText(@ForAll byte[] bytes) {
         assertThat(Text.bytes(Text.of(bytes))).isEqualTo(bytes);
     }

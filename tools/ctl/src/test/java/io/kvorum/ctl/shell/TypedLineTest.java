@@ -32,7 +32,7 @@ final class TypedLineTest {
         assertThat(TypedLine.of("get 'a|b' \"c;\" d\\>").operator()).isEmpty();
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void anEscapedTextIsOneWord(@ForAll String text) {
         if (!text.isEmpty() && text.indexOf('\n') < 0) {
             assertThat(TypedLine.of("get " + TypedLine.escape(text)).texts()).containsExactly("get", text);

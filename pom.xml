@@ -117,6 +117,9 @@
     <!-- Modules are built in parallel; the end-to-end tests use the ports below these -->
     <kvorum.test.ports>20000-31000</kvorum.test.ports>
 
+    <!-- The seed of the property tests in the modules that use the contract kit -->
+    <kvorum.property.seed>1</kvorum.property.seed>
+
     <!-- No test waits without an end, whatever it waits for -->
     <kvorum.test.limits>
       junit.jupiter.execution.timeout.default=15m
@@ -894,6 +897,7 @@
               </configurationParameters>
             </properties>
             <systemPropertyVariables>
+              <kvorum.property.seed>${kvorum.property.seed}</kvorum.property.seed>
               <kvorum.testing.ports>${kvorum.test.ports}</kvorum.testing.ports>
               <chronicle.analytics.disable>true</chronicle.analytics.disable>
               <chronicle.announcer.disable>true</chronicle.announcer.disable>
@@ -1048,7 +1052,7 @@
                 </rules>
               </configuration>
             </execution>
-            <!-- Opens every jar of the class path, which takes seconds per module, so only the full tier runs it -->
+            <!-- Opens every jar of the class path, which takes seconds per module, so only the full tier and .ci/run do it -->
             <execution>
               <id>duplicate-classes</id>
               <phase>${kvorum.duplicates.phase}</phase>
@@ -1197,16 +1201,6 @@
         <kvorum.duplicates.phase>verify</kvorum.duplicates.phase>
       </properties>
     </profile>
-    <!-- What "full" runs and the default tier does not -->
-    <profile>
-      <id>rest</id>
-      <properties>
-        <kvorum.tags.unit>slow</kvorum.tags.unit>
-        <kvorum.test.quiet>false</kvorum.test.quiet>
-        <kvorum.tags.integration>!smoke | variant</kvorum.tags.integration>
-        <kvorum.duplicates.phase>verify</kvorum.duplicates.phase>
-      </properties>
-    </profile>
     <!-- A test that is named runs, whatever its tier -->
     <profile>
       <id>named-tests</id>
@@ -1230,6 +1224,13 @@
       </activation>
       <properties>
         <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
+      </properties>
+    </profile>
+    <!-- For .ci/run, which names a suite's classes: leaves out their unit tests of the quick tier. It overrides the profiles above -->
+    <profile>
+      <id>suite</id>
+      <properties>
+        <kvorum.tags.unit>slow</kvorum.tags.unit>
       </properties>
     </profile>
     <!-- Coverage of the state, the engine and Raft by the tests of all modules; see CONTRIBUTING.md -->

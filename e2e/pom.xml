@@ -357,7 +357,7 @@
     </profile>
     <!-- See the root POM -->
     <profile>
-      <id>rest</id>
+      <id>suite</id>
       <properties>
         <kvorum.failures.long>true</kvorum.failures.long>
         <kvorum.e2e.forks>3</kvorum.e2e.forks>

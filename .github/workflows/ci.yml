@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -25,6 +28,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0 # The number of commits selects the gate's second suite.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -38,9 +42,11 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - name: Run .ci/run
+      - name: Run the gate for a change, and all suites at night or on request
+        env:
+          SUITES: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
         # The runner changes HOME, but Maven keeps its repository in the user's real home directory.
         run: |
           export HOME=/root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          .ci/run
+          .ci/run $SUITES

@@ -36,6 +36,8 @@ boot() {
   pivot_root . run/before
   umount -l /run/before
   touch /run/copy-of-a-machine
+  # Otherwise each installation indexes all manual pages, which can take minutes beside other tests.
+  rm -f /var/lib/man-db/auto-update
   exec env -i container=test PATH=/usr/sbin:/usr/bin:/sbin:/bin /lib/systemd/systemd --system --unit=sysinit.target --log-target=journal
 }
 export -f boot

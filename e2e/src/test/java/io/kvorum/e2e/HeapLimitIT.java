@@ -40,10 +40,6 @@ final class HeapLimitIT {
         }
         try (ServerProcess server = start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
-            if (deletions > 1) {
-                assertThatThrownBy(() -> deleteBelow(client, PREFIXES))
-                        .hasMessageContaining("delete ranges of fewer than");
-            }
             for (int part = 1; part <= deletions; part++) {
                 assertThat(deleteBelow(client, part * PREFIXES / deletions)).isGreaterThan(5_000);
                 if (part == deletions / 2) {

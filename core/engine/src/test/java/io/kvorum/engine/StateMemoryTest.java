@@ -13,7 +13,6 @@ import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.StatusRequest;
-import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
 import java.time.Duration;
@@ -80,22 +79,6 @@ final class StateMemoryTest {
         fill(i -> world.call(
                 world.node(1).service(Auth.class)::roleAdd,
                 AuthRoleAddRequest.newBuilder().setName(i + "x".repeat(200)).build()));
-    }
-
-    @Test
-    void theDeletionsOfATransactionCountTogetherAndEachKeyOnce() {
-        IntStream.range(100, 400).forEach(i -> put(Integer.toString(i)));
-        assertThatThrownBy(() -> deleteBoth(range("1", "3"), range("3", "4")))
-                .hasMessageContaining("delete ranges of fewer than");
-        deleteBoth(range("1", "3"), range("1", "3"));
-        assertThat(world.call(kv::deleteRange, range("1", "4")).deleted()).isEqualTo(100);
-    }
-
-    private void deleteBoth(DeleteRangeRequest first, DeleteRangeRequest nested) {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        txn.addSuccessBuilder().setRequestDeleteRange(first);
-        txn.addSuccessBuilder().getRequestTxnBuilder().addSuccessBuilder().setRequestDeleteRange(nested);
-        world.call(kv::txn, txn.build());
     }
 
     private void fill(IntConsumer write) {

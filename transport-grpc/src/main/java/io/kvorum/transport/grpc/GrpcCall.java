@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One call: what its connection tells of it, and what a service may ask of it, in one object. The listener's methods
@@ -41,6 +42,9 @@ abstract class GrpcCall<Q, A> implements CallListener<Q>, RequestContext {
     private final long deadlineNanos;
     private final List<X509Certificate> certificateChain;
     private final CancelActions cancelActions = new CancelActions();
+
+    /** Event loop. */
+    private boolean ended;
 
     GrpcCall(Exchange<A> exchange, CallEnvironment environment, MethodMetrics metrics) {
         this.exchange = exchange;
@@ -86,7 +90,7 @@ abstract class GrpcCall<Q, A> implements CallListener<Q>, RequestContext {
         if (!cancelActions.cancel()) {
             return;
         }
-        memory.end();
+        end();
         arrival.cancelled();
         gone(late ? StatusCode.DEADLINE_EXCEEDED : StatusCode.CANCELED);
         cancelActions.run();
@@ -94,7 +98,25 @@ abstract class GrpcCall<Q, A> implements CallListener<Q>, RequestContext {
 
     @Override
     public void onComplete() {
+        end();
+    }
+
+    /** Releases the call's timers and memory, however it has ended. */
+    private void end() {
+        ended = true;
         memory.end();
+    }
+
+    /** Runs a task on the event loop after a delay, unless the call has ended by then. Any thread. */
+    final void schedule(Runnable task, long seconds) {
+        home.schedule(
+                () -> {
+                    if (!ended) {
+                        task.run();
+                    }
+                },
+                seconds,
+                TimeUnit.SECONDS);
     }
 
     final void handled(StatusCode code) {

@@ -1,7 +1,5 @@
 package io.kvorum.transport.grpc;
 
-import java.util.concurrent.TimeUnit;
-
 /**
  * The memory of what a stream was given and its client has not taken. The connection only says whether that is much, and when it has
  * become little; the rest is found out by looking. Any thread.
@@ -79,7 +77,7 @@ final class UnsentElements {
         waiting = true;
         // Not on the thread that gives the memory back, which may hold the lock of another stream.
         if (!call.memory.takeLater(more, () -> call.home.execute(() -> granted(more)))) {
-            call.home.schedule(() -> granted(0), LOOK_SECONDS, TimeUnit.SECONDS);
+            call.schedule(() -> granted(0), LOOK_SECONDS);
         }
         return false;
     }
@@ -98,14 +96,14 @@ final class UnsentElements {
         call.memory.await(more);
         if (!looking) {
             looking = true;
-            call.home.schedule(this::look, LOOK_SECONDS, TimeUnit.SECONDS);
+            call.schedule(this::look, LOOK_SECONDS);
         }
     }
 
     private synchronized void look() {
         looking = false;
         settle();
-        if (taken != 0 && !call.cancelled()) {
+        if (taken != 0) {
             keep(0);
         }
     }

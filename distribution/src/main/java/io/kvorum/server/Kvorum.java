@@ -191,6 +191,16 @@ public final class Kvorum implements AutoCloseable {
             return setting("data-dir", directory.toString());
         }
 
+        /**
+         * Sizes the member's caches and limits as for a heap of so many bytes, so that the rest is left to the application. By default they
+         * follow from the JVM's maximum heap. A {@link #setting} for a single limit takes precedence.
+         *
+         * @param bytes at least 32 MiB
+         */
+        public Builder memoryBudget(long bytes) {
+            return setting("memory-budget-bytes", Long.toString(bytes));
+        }
+
         /** Listens for clients on the loopback address; 0 picks a free port. The default is 2379. */
         public Builder port(int port) {
             String url = "http://127.0.0.1:" + port;

@@ -1,6 +1,7 @@
 package io.kvorum.e2e;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A client with the bare stubs: it hides nothing of what the server says. */
 public final class GrpcClient implements AutoCloseable {
-    private static final int LARGEST_MESSAGE = 64 << 20;
+    private static final int LARGEST_MESSAGE = 128 << 20;
     private static final long CALL_LIMIT_SECONDS = 30;
 
     private final ManagedChannel channel;
@@ -39,6 +40,10 @@ public final class GrpcClient implements AutoCloseable {
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
             channel.enterIdle();
         }
+    }
+
+    public Channel channel() {
+        return channel;
     }
 
     public KVGrpc.KVBlockingStub kv() {

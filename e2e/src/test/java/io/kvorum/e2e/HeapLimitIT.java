@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.AlarmMember;
+import io.kvorum.api.etcdserverpb.AlarmRequest;
+import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
@@ -14,11 +17,12 @@ import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member with 128 MiB of heap is filled with keys, far below its quota. */
 final class HeapLimitIT {
@@ -30,22 +34,18 @@ final class HeapLimitIT {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "keys of {0} bytes in {1} deletions")
-    @CsvSource({"1000, 1", "100, 8"})
-    void writesAreRejectedUntilKeysAreDeleted(int keyBytes, int deletions) {
+    @ParameterizedTest(name = "keys of {0} bytes")
+    @ValueSource(ints = {1000, 100})
+    void writesAreRejectedUntilKeysAreDeleted(int keyBytes) {
         try (ServerProcess server = start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             assertThatThrownBy(() -> fill(client, keyBytes, 0)).hasMessageContaining("--state-memory-bytes");
+            fillAndRequireAlarm(server, client, keyBytes);
             server.kill();
         }
         try (ServerProcess server = start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
-            for (int part = 1; part <= deletions; part++) {
-                assertThat(deleteBelow(client, part * PREFIXES / deletions)).isGreaterThan(5_000);
-                if (part == deletions / 2) {
-                    compact(client);
-                }
-            }
+            assertThat(deleteBelow(client, PREFIXES)).isGreaterThan(20_000);
             server.kill();
         }
         try (ServerProcess server = start();
@@ -67,6 +67,20 @@ final class HeapLimitIT {
             client.lease().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(1).build());
             compactAndWrite(server, client);
         }
+    }
+
+    /** The estimate shrinks whenever the index is measured, so the first refusal may be early. */
+    private void fillAndRequireAlarm(ServerProcess server, GrpcClient client, int keyBytes) {
+        Await.until(server::log, () -> {
+            assertThatThrownBy(() -> fill(client, keyBytes, 0)).hasMessageContaining("--state-memory-bytes");
+            Await.pause(Duration.ofSeconds(1));
+            return Http.get(server.endpoint() + "/health").body().contains("ALARM NOSPACE");
+        });
+        assertThat(client.maintenance().alarm(AlarmRequest.getDefaultInstance()).getAlarmsList())
+                .extracting(AlarmMember::getAlarm)
+                .containsExactly(AlarmType.NOSPACE);
+        assertThat(Http.get(server.endpoint() + "/livez").statusCode()).isEqualTo(200);
+        assertThat(Http.get(server.endpoint() + "/readyz").statusCode()).isEqualTo(200);
     }
 
     private ServerProcess start() {
@@ -120,5 +134,6 @@ final class HeapLimitIT {
                                 .getErrorsCount()
                         == 0);
         assertThat(client.put("key", "value")).isEqualTo(revision + 1);
+        assertThat(Http.get(server.endpoint() + "/health").statusCode()).isEqualTo(200);
     }
 }

@@ -65,6 +65,24 @@ public final class EncodedEvents {
         return new EncodedEvents(UnsafeByteOperations.unsafeWrap(bytes), starts, 0, count);
     }
 
+    /**
+     * Joins batches without copying their bytes.
+     *
+     * @throws KvorumException if the block is longer than gRPC can carry
+     */
+    public static EncodedEvents concat(List<EncodedEvents> parts) {
+        int[] starts = new int[parts.stream().mapToInt(EncodedEvents::count).sum() + 1];
+        int count = 0;
+        for (EncodedEvents part : parts) {
+            for (int i = 0; i < part.count(); i++, count++) {
+                starts[count + 1] = Wire.messageSize((long) starts[count] + part.encodedSize(i));
+            }
+        }
+        ByteString block =
+                ByteString.copyFrom(parts.stream().map(EncodedEvents::block).toList());
+        return count == 0 ? NONE : new EncodedEvents(block, starts, 0, count);
+    }
+
     /** The bytes of all events, each behind its tag and length; the tail of a watch answer as it is sent. */
     public ByteString block() {
         return block;

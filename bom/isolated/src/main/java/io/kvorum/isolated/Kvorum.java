@@ -131,6 +131,15 @@ public final class Kvorum implements AutoCloseable {
             return forward("dataDirectory", directory);
         }
 
+        /**
+         * Sizes the member's caches and limits as for a heap of so many bytes, so that the rest is left to the application.
+         *
+         * @param bytes at least 32 MiB
+         */
+        public Builder memoryBudget(long bytes) {
+            return setting("memory-budget-bytes", Long.toString(bytes));
+        }
+
         /** Listens for clients on the loopback address; 0 picks a free port. The default is 2379, or 0 with {@link #cluster}. */
         public Builder port(int port) {
             return forward("port", port);

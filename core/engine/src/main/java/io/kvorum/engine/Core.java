@@ -107,7 +107,7 @@ final class Core {
                 timeouts::of,
                 version -> state.cluster().view().agreesOn(version),
                 state.cluster()::isEnabled,
-                new HeapCheck(memory, state));
+                new HeapCheck(memory));
         this.space = new SpaceCheck(
                 config,
                 runtime,

@@ -277,7 +277,8 @@ public final class Engine {
         ClusterMeters.registerLeadership(core.runtime.metrics(), consensus);
         new AutomaticCompaction(core.runtime, core.applyLane, core.leader, core.state.keys(), core.proposals)
                 .start(core.config.compaction().retention());
-        core.progress.start(new ProgressMonitor.Sources(consensus, applier.flushes(), core.space::lacksDiskSpace));
+        core.progress.start(new ProgressMonitor.Sources(
+                consensus, applier.flushes(), core.state.keys()::spilledBatches, core.space::lacksDiskSpace));
         corruption.start();
         joins.start();
         watches.watchLeader();

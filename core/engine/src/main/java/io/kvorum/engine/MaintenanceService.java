@@ -11,6 +11,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
+import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.DefragmentRequest;
 import io.kvorum.api.etcdserverpb.DefragmentResponse;
 import io.kvorum.api.etcdserverpb.DowngradeRequest;
@@ -33,6 +34,7 @@ import io.kvorum.engine.maintenance.DowngradeCalls;
 import io.kvorum.engine.maintenance.HashMeters;
 import io.kvorum.engine.maintenance.LeaderTransfer;
 import io.kvorum.engine.maintenance.MemberStatus;
+import io.kvorum.engine.progress.StateMemory;
 import io.kvorum.engine.read.ReadLanes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.storage.StorageBackend;
@@ -47,6 +49,7 @@ import java.util.function.Supplier;
 final class MaintenanceService implements Maintenance {
     private final CallGate calls;
     private final Proposals proposals;
+    private final StateMemory memory;
     private final MemberStatus status;
     private final LeaderTransfer transfer;
     private final DowngradeCalls downgrades;
@@ -62,6 +65,7 @@ final class MaintenanceService implements Maintenance {
     MaintenanceService(
             CallGate calls,
             Proposals proposals,
+            StateMemory memory,
             MemberStatus status,
             LeaderTransfer transfer,
             DowngradeCalls downgrades,
@@ -74,6 +78,7 @@ final class MaintenanceService implements Maintenance {
             Supplier<Header> header) {
         this.calls = calls;
         this.proposals = proposals;
+        this.memory = memory;
         this.status = status;
         this.transfer = transfer;
         this.downgrades = downgrades;
@@ -91,9 +96,22 @@ final class MaintenanceService implements Maintenance {
     public void alarm(RequestContext context, AlarmRequest request, Reply<AlarmResponse> reply) {
         calls.admit(context, request, reply, caller -> {
             if (CallGate.passes(() -> RequestValidation.check(request), reply)) {
-                proposals.propose(context, caller, Operations.ALARM, request, reply);
+                proposals.propose(context, caller, Operations.ALARM, request, withMemoryAlarm(request, reply));
             }
         });
+    }
+
+    private Reply<AlarmResponse> withMemoryAlarm(AlarmRequest request, Reply<AlarmResponse> reply) {
+        boolean listsIt = request.getAction() == AlarmRequest.AlarmAction.GET
+                && (request.getAlarm() == AlarmType.NONE || request.getAlarm() == AlarmType.NOSPACE);
+        return !listsIt
+                ? reply
+                : Reply.of(
+                        listed -> reply.complete(listed.toBuilder()
+                                .clearAlarms()
+                                .addAllAlarms(memory.withAlarm(listed.getAlarmsList()))
+                                .build()),
+                        reply::fail);
     }
 
     @Override

@@ -54,7 +54,7 @@ final class NodeHealthService implements NodeHealth {
 
     @Override
     public List<AlarmMember> alarms() {
-        return cluster.view().alarms();
+        return progress.alarms();
     }
 
     @Override

@@ -175,6 +175,7 @@ record ServiceWiring(
         return new MaintenanceService(
                 calls,
                 core.proposals,
+                core.memory,
                 new MemberStatus(
                         core.config,
                         consensus,

@@ -20,6 +20,7 @@ import io.kvorum.spi.export.ExportSnapshot;
 import io.kvorum.spi.export.ExportedEntry;
 import io.kvorum.spi.export.KeyChange;
 import io.kvorum.spi.export.SnapshotReason;
+import io.kvorum.spi.export.StoredKeyChanges;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.ReplicatedState;
@@ -129,6 +130,55 @@ class ExportsTest {
                         world.call(world.node(2).service(Maintenance.class)::hashKv, HashKVRequest.getDefaultInstance())
                                 .getHash());
         assertThat(exporter.snapshots.get(1).hash()).as("compacted since").isEmpty();
+    }
+
+    /** Returns the position before the deletion, which is then the only exported entry. */
+    private ExportPosition deleteLongKeys(boolean acknowledged) {
+        start();
+        for (int i = 0; i < 500; i++) {
+            keys.put(i + "k".repeat(10_000), "");
+            world.run(Duration.ofMillis(50));
+        }
+        world.run(A_WHILE);
+        ExportPosition before = exporter.last();
+        exporter.entries.clear();
+        exporter.snapshots.clear();
+        exporter.acknowledging = acknowledged;
+        world.call(
+                keys.kv()::deleteRange,
+                deleting("0").setRangeEnd(KeyCalls.ALL_AFTER).build());
+        world.run(A_WHILE);
+        return before;
+    }
+
+    @Test
+    void theChangesOfALargeDeletionAreReadOnDemand() {
+        deleteLongKeys(true);
+
+        List<KeyChange> changes = exporter.entries.get(0).changes();
+        assertThat(changes instanceof StoredKeyChanges).isTrue();
+        assertThat(changes.stream()
+                        .filter(KeyChange::isDeletion)
+                        .map(KeyChange::key)
+                        .distinct()
+                        .count())
+                .isEqualTo(500);
+    }
+
+    @Test
+    void anExporterThatNeedsCompactedChangesContinuesWithASnapshot() {
+        ExportPosition before = deleteLongKeys(false);
+        ExportedEntry unread = exporter.entries.get(0);
+        put("later");
+        keys.compact(keys.revision());
+        world.run(A_WHILE);
+
+        assertThatThrownBy(() -> unread.changes().get(0)).hasMessageContaining("compacted");
+        exporter.session().fail(new IOException("the changes are gone"));
+        world.run(A_WHILE);
+
+        assertThat(exporter.resumed).endsWith(before);
+        assertThat(exporter.reasons()).containsExactly(SnapshotReason.GAP);
     }
 
     private ReplicatedState load(ExportSnapshot snapshot) throws IOException {

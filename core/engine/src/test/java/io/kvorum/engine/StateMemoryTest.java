@@ -2,11 +2,15 @@ package io.kvorum.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.kvorum.api.Auth;
 import io.kvorum.api.Kv;
 import io.kvorum.api.Lease;
 import io.kvorum.api.Maintenance;
+import io.kvorum.api.etcdserverpb.AlarmMember;
+import io.kvorum.api.etcdserverpb.AlarmRequest;
+import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
@@ -79,6 +83,47 @@ final class StateMemoryTest {
         fill(i -> world.call(
                 world.node(1).service(Auth.class)::roleAdd,
                 AuthRoleAddRequest.newBuilder().setName(i + "x".repeat(200)).build()));
+    }
+
+    @Test
+    void aFullStateIsReportedLikeNospaceUntilThereIsRoomAgain() {
+        Maintenance maintenance = world.node(1).service(Maintenance.class);
+        fill(i -> put(i + "x".repeat(1_000)));
+
+        assertThat(world.call(maintenance::alarm, AlarmRequest.getDefaultInstance())
+                        .getAlarmsList())
+                .extracting(AlarmMember::getMemberID, AlarmMember::getAlarm)
+                .containsExactly(tuple(3L, AlarmType.NOSPACE));
+
+        long revision = world.call(kv::deleteRange, range("0", "a")).header().revision();
+        world.call(
+                kv::compact,
+                CompactionRequest.newBuilder().setRevision(revision).build());
+        world.run(Duration.ofSeconds(1));
+        assertThat(world.call(maintenance::alarm, AlarmRequest.getDefaultInstance())
+                        .getAlarmsList())
+                .isEmpty();
+    }
+
+    @Test
+    void requestsThatAreAdmittedButNotAppliedCount() {
+        IntStream.range(0, 1_000)
+                .forEach(i -> world.begin(
+                        kv::put,
+                        PutRequest.newBuilder()
+                                .setKey(EngineWorld.bytes(i + "x".repeat(1_000)))
+                                .build(),
+                        EngineWorld.CALLER));
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(world.call(kv::deleteRange, range("0", "a")).deleted()).isBetween(LIMIT / 2_000L, LIMIT / 900L);
+    }
+
+    @Test
+    void aDeletionIsNeverRefused() {
+        IntStream.range(100, 400).forEach(i -> put(Integer.toString(i)));
+
+        assertThat(world.call(kv::deleteRange, range("1", "4")).deleted()).isEqualTo(300);
     }
 
     private void fill(IntConsumer write) {

@@ -75,6 +75,11 @@ final class MemoryStorage implements StorageBackend {
     }
 
     @Override
+    public long heapBytes() {
+        return rows.heapBytes();
+    }
+
+    @Override
     public StorageLimits limits() {
         return new StorageLimits(Integer.MAX_VALUE, false);
     }

@@ -28,6 +28,9 @@ final class VersionedRows {
     // Rows to tidy at most per batch, so that closing a snapshot of everything does not stop the writer
     private static final int TIDY_MAX = 1_000;
 
+    /** The objects around a row's key and value. */
+    private static final int ROW_BYTES = 150;
+
     private final NavigableMap<String, NavigableMap<Bytes, Version>> keyspaces = new ConcurrentSkipListMap<>();
     // Numbers of batches that snapshots stand at, with how many do
     private final NavigableMap<Long, Integer> snapshots = new ConcurrentSkipListMap<>();
@@ -35,6 +38,7 @@ final class VersionedRows {
     private final Deque<Touched> touched = new ArrayDeque<>();
     private long batches;
     private volatile long bytes;
+    private volatile long count;
 
     /** A value of a row since a batch; null if the row was removed then. */
     private static final class Version {
@@ -64,12 +68,14 @@ final class VersionedRows {
         tidy(keepOlder ? 2 * batch.size() : TIDY_MAX);
         batches++;
         long change = 0;
+        long added = 0;
         for (int i = 0; i < batch.size(); i++) {
             NavigableMap<Bytes, Version> rows = rows(batch.keyspace(i));
             Bytes key = batch.key(i);
             Bytes value = batch.value(i);
             Version old = rows.get(key);
             change += size(key, value) - (old == null ? 0 : size(key, old.value));
+            added += (value == null ? 0 : 1) - (old == null || old.value == null ? 0 : 1);
             if (keepOlder && old != null) {
                 rows.put(key, new Version(batches, value, old));
                 touched.add(new Touched(rows, key));
@@ -80,6 +86,7 @@ final class VersionedRows {
             }
         }
         bytes += change;
+        count += added;
     }
 
     private static long size(Bytes key, Bytes value) {
@@ -132,6 +139,10 @@ final class VersionedRows {
 
     long bytes() {
         return bytes;
+    }
+
+    long heapBytes() {
+        return bytes + ROW_BYTES * count;
     }
 
     private NavigableMap<Bytes, Version> rows(Keyspace keyspace) {

@@ -4,8 +4,10 @@ import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.SortedRows;
+import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.cluster.ClusterState;
+import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.part.Replacement;
 import io.kvorum.state.schema.AppliedRow;
 import io.kvorum.state.schema.EngineRows;
@@ -17,8 +19,15 @@ import io.kvorum.state.snapshot.DamagedSnapshotException;
 public final class ImageRows {
     private ImageRows() {}
 
-    /** The last entry that was applied to the rows, and the members after it. */
+    /**
+     * The last entry that was applied to the rows, and the members after it.
+     *
+     * @throws StorageException if the rows are not the state after any entry
+     */
     public static AppliedState applied(StorageSnapshot rows) {
+        if (SpilledRows.areIn(rows)) {
+            throw new StorageException("the storage image was created in the middle of a large deletion", null);
+        }
         ClusterState cluster = new ClusterState();
         Replacement stored = cluster.beginReplacement();
         try (RowCursor cursor = rows.scan(ClusterState.KEYSPACE, KeyRange.ALL, false, Integer.MAX_VALUE)) {

@@ -20,6 +20,7 @@ import io.kvorum.state.lease.LeaseTable;
 import io.kvorum.state.lease.LeasesPart;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.state.mvcc.MvccStore;
+import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.ReplicatedPart;
 import io.kvorum.state.part.Turn;
@@ -76,6 +77,7 @@ public final class ReplicatedState {
      */
     public ReplicatedState(StorageBackend storage, StateContext context) {
         this.storage = storage;
+        SpilledRows.discard(storage);
         keys = new MvccStore(storage, context.metrics(), context.rowCacheBytes());
         leaseTable = context.leases();
         keys.useLeaseFilter(leaseTable.leaseFilter(keys::currentRevision));

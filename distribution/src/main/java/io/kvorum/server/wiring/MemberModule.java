@@ -116,7 +116,10 @@ final class MemberModule extends AbstractModule {
                 ? Optional.of(new Checkpointing(directory.checkpoint(), directory.receivedCheckpoint(), interval))
                 : Optional.empty();
         DeferringStorage deferring = new DeferringStorage(
-                storage, Math.min(APPLIED_AHEAD_BYTES_MAX, Runtime.getRuntime().maxMemory() / 32));
+                storage,
+                Math.min(
+                        APPLIED_AHEAD_BYTES_MAX,
+                        PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES)) / 32));
         Engine engine = new Engine(
                 EngineSettings.of(configuration, identity),
                 runtime,

@@ -33,7 +33,9 @@ final class ServingModule extends AbstractModule {
                 new ThreadedNodeRuntime(
                         Path.of(configuration.dataDirectory()),
                         Runtime.getRuntime().availableProcessors(),
-                        ClientMemory.budget(configuration.get(PartSettings.CLIENT_MEMORY_BYTES)),
+                        ClientMemory.budget(
+                                configuration.get(PartSettings.CLIENT_MEMORY_BYTES),
+                                PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES))),
                         clock));
         ProcessMetrics.register(runtime);
         JvmMetrics.register(runtime);

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -27,7 +28,7 @@ public final class ConfigKey<T> {
     private final String doc;
     private final Function<String, T> parser;
     private final T defaultValue;
-    private final T usualDefault;
+    private final LongFunction<T> defaultForHeap;
     private final Traits traits;
     private final Replacement<T> replacement;
     private final Check<T> check;
@@ -38,7 +39,7 @@ public final class ConfigKey<T> {
             String doc,
             Function<String, T> parser,
             T defaultValue,
-            T usualDefault,
+            LongFunction<T> defaultForHeap,
             Traits traits,
             Replacement<T> replacement,
             Check<T> check) {
@@ -47,7 +48,7 @@ public final class ConfigKey<T> {
         this.doc = doc;
         this.parser = parser;
         this.defaultValue = defaultValue;
-        this.usualDefault = usualDefault;
+        this.defaultForHeap = defaultForHeap;
         this.traits = traits;
         this.replacement = replacement;
         this.check = check;
@@ -85,7 +86,7 @@ public final class ConfigKey<T> {
                 doc,
                 parser,
                 defaultValue,
-                defaultValue,
+                heap -> defaultValue,
                 Traits.NONE,
                 new Replacement<>(UnaryOperator.identity(), ""),
                 new Check<>(value -> true, ""));
@@ -126,7 +127,7 @@ public final class ConfigKey<T> {
      */
     public static ConfigKey<Long> heapBytes(
             String name, long defaultMost, int heapParts, long minimum, long maximum, String doc) {
-        long share = Math.max(minimum, Runtime.getRuntime().maxMemory() / heapParts);
+        LongFunction<Long> share = heap -> Math.min(defaultMost, Math.max(minimum, heap / heapParts));
         String sentence = doc + "; by default at most 1/" + heapParts + " of the heap";
         ConfigKey<Long> key = bytes(name, defaultMost, minimum, maximum, sentence);
         return new ConfigKey<>(
@@ -134,8 +135,8 @@ public final class ConfigKey<T> {
                 key.type,
                 sentence,
                 key.parser,
-                Math.min(defaultMost, share),
-                defaultMost,
+                share.apply(Runtime.getRuntime().maxMemory()),
+                share,
                 key.traits,
                 key.replacement,
                 key.check);
@@ -197,7 +198,7 @@ public final class ConfigKey<T> {
 
     private ConfigKey<T> with(Traits newTraits, Replacement<T> newReplacement, Check<T> newCheck) {
         return new ConfigKey<>(
-                name, type, doc, parser, defaultValue, usualDefault, newTraits, newReplacement, newCheck);
+                name, type, doc, parser, defaultValue, defaultForHeap, newTraits, newReplacement, newCheck);
     }
 
     /**
@@ -240,7 +241,12 @@ public final class ConfigKey<T> {
 
     /** The same on a machine that is large enough, for reference pages. */
     public Optional<T> usualDefault() {
-        return traits.required ? Optional.empty() : Optional.of(usualDefault);
+        return defaultFor(Long.MAX_VALUE);
+    }
+
+    /** The same for a member that may use so many bytes of heap; it differs only for a key from {@link #heapBytes}. */
+    public Optional<T> defaultFor(long heapBytes) {
+        return traits.required ? Optional.empty() : Optional.of(defaultForHeap.apply(heapBytes));
     }
 
     /** Whether the value must not be printed or logged. */

@@ -10,10 +10,11 @@ import java.util.List;
  * @param raw the entry as it is in the log. Applying these entries to a snapshot reproduces the cluster's state. Commands can contain
  *     password hashes
  * @param user the authenticated user who made the request; empty if there is none
- * @param changes the key changes in the order in which they were made, all at the position's revision; often empty
+ * @param changes the key changes in the order in which they were made, all at the position's revision; often empty. The list of a
+ *     large deletion is {@linkplain StoredKeyChanges read on demand}, so iterate over it instead of copying it
  */
 public record ExportedEntry(ExportPosition position, CommittedEntry raw, String user, List<KeyChange> changes) {
     public ExportedEntry {
-        changes = List.copyOf(changes);
+        changes = changes instanceof StoredKeyChanges ? changes : List.copyOf(changes);
     }
 }

@@ -105,6 +105,14 @@ public interface StorageBackend extends RowSource, AutoCloseable {
     /** Present sizes, cheap enough for once a second. Any thread. */
     StorageStats stats();
 
+    /**
+     * Estimated heap of the rows, in bytes, for a storage that keeps them there; bounded caches do not count. The member rejects writes
+     * before they exhaust the heap. Any thread, also after {@link #close}; called for every write, so it must only read a counter.
+     */
+    default long heapBytes() {
+        return 0;
+    }
+
     /** Constant while open. Any thread. */
     StorageLimits limits();
 

@@ -75,6 +75,11 @@ public class StorageDecorator implements StorageBackend {
     }
 
     @Override
+    public long heapBytes() {
+        return backend.heapBytes();
+    }
+
+    @Override
     public StorageLimits limits() {
         return backend.limits();
     }

@@ -42,6 +42,9 @@ public final class Pending<Q extends MessageLite, A> {
     private MemoryBudget memory;
     private long held;
 
+    private HeapCheck heap;
+    private long growth;
+
     Pending(
             long id,
             Bytes command,
@@ -114,6 +117,12 @@ public final class Pending<Q extends MessageLite, A> {
         executed = true;
     }
 
+    /** See {@link HeapCheck#admit}. Before anybody else knows this. */
+    void admit(HeapCheck check) {
+        growth = check.admit(context, operation, request);
+        heap = check;
+    }
+
     /** Takes memory until the outcome is there; false if there is none. Before anybody else knows this. */
     boolean hold(MemoryBudget budget, long bytes) {
         if (!budget.tryTake(bytes)) {
@@ -138,6 +147,9 @@ public final class Pending<Q extends MessageLite, A> {
     public void finish() {
         if (held != 0) {
             memory.give(held);
+        }
+        if (growth != 0) {
+            heap.release(growth);
         }
         times.answered(operation, begunNanoseconds, executed);
         if (refusal != null) {

@@ -157,12 +157,6 @@ public final class Proposals implements Component {
                     Retry.NEVER));
             return;
         }
-        try {
-            heap.check(context, caller, operation, request);
-        } catch (KvorumException refusal) {
-            reply.fail(refusal);
-            return;
-        }
         long id = table.nextId();
         if (isBacklogged(id)) {
             reply.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
@@ -197,6 +191,12 @@ public final class Proposals implements Component {
                 operation,
                 now,
                 now + config.timing().requestTimeout().toNanos());
+        try {
+            pending.admit(heap);
+        } catch (KvorumException refusal) {
+            reply.fail(refusal);
+            return;
+        }
         if (!hold(command, pending) || !table.add(pending)) {
             pending.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
             return;

@@ -2,7 +2,7 @@ package io.kvorum.engine.export;
 
 import io.kvorum.spi.consensus.CommittedEntry;
 import io.kvorum.spi.export.ExportPosition;
-import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +34,7 @@ final class ExportHistory {
     }
 
     /** Appends the next entry, and returns its size. */
-    long append(ExportPosition position, CommittedEntry entry, List<Change> changes, long nanoseconds) {
+    long append(ExportPosition position, CommittedEntry entry, RevisionChanges changes, long nanoseconds) {
         // Without the cap, one entry that deletes many keys would overflow the history and cause a gap, at the moment
         // when a backup matters most.
         long counted = Math.min(RetainedEntry.estimateBytes(entry, changes), bytesMax / 4);

@@ -69,6 +69,9 @@ final class ExporterDriver {
     /** The result of {@link Exporter#start}. */
     private volatile List<ExportPosition> candidates = List.of();
 
+    /** The latest entry whose changes were compacted before the exporter had read them. */
+    private volatile long compactedIndex;
+
     private Optional<ExportPosition> knownAtStart = Optional.empty();
     private Phase phase = Phase.STARTING;
     private long leadingTerm;
@@ -244,7 +247,7 @@ final class ExporterDriver {
                     index,
                     previous.get().index(),
                     reason == SnapshotReason.GAP
-                            ? "is older than the retained history; if this recurs, increase --export-history-bytes"
+                            ? "is older than the retained history; if this recurs, increase --export-history-bytes, or compact later after a large deletion"
                             : "is not in this cluster's history, as after a restore or a rollback");
         }
         FrozenSnapshot snapshot = freeze(current, reason, previous);
@@ -259,7 +262,7 @@ final class ExporterDriver {
 
     private void export(Session current) {
         ExportPosition delivered = current.delivered();
-        if (!history.contains(delivered)) {
+        if (!history.contains(delivered) || delivered.index() < compactedIndex) {
             skip(current, SnapshotReason.GAP, Optional.of(delivered));
             return;
         }
@@ -306,8 +309,10 @@ final class ExporterDriver {
         }
         calls.submit(
                 exporter -> {
-                    List<ExportedEntry> entries =
-                            batch.stream().map(RetainedEntry::decode).toList();
+                    List<ExportedEntry> entries = batch.stream()
+                            .map(entry -> entry.decode(
+                                    () -> compactedIndex = entry.position().index()))
+                            .toList();
                     if (!entries.isEmpty()) {
                         exporter.export(entries);
                     }

@@ -14,7 +14,6 @@ import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.ReplicatedState;
-import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,9 +112,9 @@ public final class Exports implements Component {
      */
     public void retain(CommittedEntry entry, List<RevisionChanges> changes) {
         ExportPosition position = position(state);
-        List<Change> own = position.revision() > history.end().revision() && !changes.isEmpty()
-                ? changes.get(changes.size() - 1).changes()
-                : List.of();
+        RevisionChanges own = position.revision() > history.end().revision() && !changes.isEmpty()
+                ? changes.get(changes.size() - 1)
+                : new RevisionChanges(position.revision(), List.of());
         appendedBytes += history.append(position, entry, own, runtime.clock().nanoseconds());
     }
 

@@ -9,7 +9,7 @@ import io.kvorum.spi.export.ExportedEntry;
 import io.kvorum.spi.export.KeyChange;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.mvcc.key.Change;
-import java.util.ArrayList;
+import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,17 +20,23 @@ import org.jspecify.annotations.Nullable;
  * @param appliedNanoseconds when this member applied it
  */
 record RetainedEntry(
-        ExportPosition position, CommittedEntry entry, List<Change> changes, long bytes, long appliedNanoseconds) {
+        ExportPosition position, CommittedEntry entry, RevisionChanges changes, long bytes, long appliedNanoseconds) {
     private static final int ENTRY_OVERHEAD_BYTES = 192;
     private static final int CHANGE_OVERHEAD_BYTES = 112;
 
+    /** Of a large revision, only the part that was read last is in memory. */
+    private static final int LARGE_REVISION_BYTES = 512 << 10;
+
     /** Estimates the memory that an entry and its changes occupy. */
-    static long estimateBytes(CommittedEntry entry, List<Change> changes) {
+    static long estimateBytes(CommittedEntry entry, RevisionChanges changes) {
         long bytes = ENTRY_OVERHEAD_BYTES;
         if (entry instanceof CommittedEntry.Command command) {
             bytes += command.payload().length();
         }
-        for (Change change : changes) {
+        if (changes.large()) {
+            return bytes + LARGE_REVISION_BYTES;
+        }
+        for (Change change : changes.changes()) {
             bytes += CHANGE_OVERHEAD_BYTES
                     + change.key().size()
                     + (change.isDeletion() ? 0 : change.row().size());
@@ -38,14 +44,15 @@ record RetainedEntry(
         return bytes;
     }
 
-    ExportedEntry decode() {
+    /** @param onCompacted runs if the exporter reads changes that are no longer in the history */
+    ExportedEntry decode(Runnable onCompacted) {
         Command command = entry instanceof CommittedEntry.Command raw ? Command.decode(raw.payload()) : null;
-        List<KeyChange> decoded = new ArrayList<>(changes.size());
-        for (Change change : changes) {
-            decoded.add(keyChange(change.key(), change.row(), position.revision()));
-        }
+        List<KeyChange> decoded = new DecodedChanges(changes, onCompacted);
         return new ExportedEntry(
-                position, entry, command == null ? "" : command.caller().user(), decoded);
+                position,
+                entry,
+                command == null ? "" : command.caller().user(),
+                changes.large() ? decoded : List.copyOf(decoded));
     }
 
     /** Decodes a key's row, which is null for a deletion. */

@@ -1,5 +1,6 @@
 package io.kvorum.engine.progress;
 
+import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.kvorumpb.MemberProgress;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
@@ -16,8 +17,10 @@ import io.kvorum.spi.runtime.Signal;
 import io.kvorum.state.cluster.ClusterState;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,8 +63,13 @@ public final class ProgressMonitor implements Component {
     private long nextTransfer;
     private MemberId lastSuccessor;
 
-    /** What the monitor samples. None of these may block. */
-    public record Sources(Consensus consensus, WorkCount flushes, BooleanSupplier storageLacksSpace) {}
+    /**
+     * What the monitor samples. None of these may block.
+     *
+     * @param applySteps grows while one long entry is being applied
+     */
+    public record Sources(
+            Consensus consensus, WorkCount flushes, LongSupplier applySteps, BooleanSupplier storageLacksSpace) {}
 
     /** @param transport not started yet */
     public ProgressMonitor(
@@ -121,6 +129,11 @@ public final class ProgressMonitor implements Component {
         return memory.isFull() ? Optional.of(memory.describeFull()) : Optional.empty();
     }
 
+    /** The cluster's alarms, and the one for a {@link #memoryShortage}. Any thread. */
+    public List<AlarmMember> alarms() {
+        return memory.withAlarm(cluster.view().alarms());
+    }
+
     /** Why any member is stalled, according to its latest report. Any thread. */
     public Optional<String> stallOf(MemberId member) {
         return member.equals(self)
@@ -161,7 +174,7 @@ public final class ProgressMonitor implements Component {
         sync.tick(log.requested(), log.synced());
         flush.tick(sources.flushes().begun(), sources.flushes().finished());
         // The apply lane also runs compactions and timers, so it is probed whether or not entries are waiting.
-        apply.tick(Long.MAX_VALUE, probes.finished());
+        apply.tick(Long.MAX_VALUE, probes.finished() + sources.applySteps().getAsLong());
         probe.raise();
         if (sync.isSlow() || apply.isSlow() || flush.isSlow() || log.lacksSpace() || storageFull) {
             slowUntil = ticks + SLOW_TICKS;
@@ -178,7 +191,10 @@ public final class ProgressMonitor implements Component {
     private Optional<String> describeStall(LogProgress log, boolean storageFull) {
         // First, because on a small machine a blocked apply lane can also hold the log's thread.
         if (apply.isStalled()) {
-            return Optional.of("no entries are being applied; " + remedy(storageFull, "storage"));
+            String heap = memory.isFull() && !storageFull
+                    ? "the heap is nearly full: compact the history, enlarge the heap, or "
+                    : "";
+            return Optional.of("no entries are being applied; " + heap + remedy(storageFull, "storage"));
         }
         // Before its first sync, the log creates files and loads classes.
         if (sync.isStalled() && (log.synced() > 0 || sync.waitingTicks() >= FLUSH_STALLED_TICKS)) {

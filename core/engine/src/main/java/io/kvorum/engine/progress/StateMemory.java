@@ -1,6 +1,8 @@
 package io.kvorum.engine.progress;
 
 import com.google.protobuf.MessageLite;
+import io.kvorum.api.etcdserverpb.AlarmMember;
+import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.component.Component;
 import io.kvorum.spi.MemberId;
@@ -15,12 +17,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Estimates the heap of the key index, leases and users. Every member must apply what any member admits, so the limit is the lowest among
+ * Estimates the heap of the key index, leases, users and an in-memory storage. Every member must apply what any member admits, so the limit is the lowest among
  * the running voters. The index is measured occasionally, and its growth is estimated in between. Any thread may read.
  */
 public final class StateMemory implements Component {
@@ -28,6 +31,9 @@ public final class StateMemory implements Component {
 
     /** The index is measured again when it may have grown by the limit divided by this. */
     private static final int MEASUREMENTS = 32;
+
+    /** Admitted requests may exceed the limit by this part of it, so that clients near the limit get its error instead of a busy one. */
+    private static final int OVERSHOOT_PARTS = 16;
 
     private static final long MESSAGE_BYTES = 200;
     /** A parsed user or role is about this many times as large as its encoding. */
@@ -39,6 +45,7 @@ public final class StateMemory implements Component {
     private final ReplicatedState state;
     private final Limit own;
     private final AtomicLong growth = new AtomicLong();
+    private final AtomicLong admitted = new AtomicLong();
     private final AtomicBoolean outdated = new AtomicBoolean(true);
     private volatile Limit limit;
     private volatile long indexBytes;
@@ -60,7 +67,11 @@ public final class StateMemory implements Component {
     }
 
     public long bytes() {
-        return indexBytes + growth.get() + userBytes + state.leases().heapBytes();
+        return indexBytes
+                + growth.get()
+                + userBytes
+                + state.leases().heapBytes()
+                + state.storage().heapBytes();
     }
 
     public Limit limit() {
@@ -69,6 +80,31 @@ public final class StateMemory implements Component {
 
     public boolean isFull() {
         return bytes() >= limit.bytes();
+    }
+
+    /** Counts a request's growth until it is {@linkplain #release released}; false if the requests before it may fill the state. */
+    public boolean tryAdmit(long bytes) {
+        long before = admitted.getAndAdd(bytes);
+        if (before > 0 && before + bytes() >= limit.bytes() + limit.bytes() / OVERSHOOT_PARTS) {
+            release(bytes);
+            return false;
+        }
+        return true;
+    }
+
+    public void release(long bytes) {
+        admitted.addAndGet(-bytes);
+    }
+
+    /** Adds NOSPACE to the cluster's alarms while the state is full. That alarm is not in the log, so it ends with its cause. */
+    public List<AlarmMember> withAlarm(List<AlarmMember> alarms) {
+        AlarmMember full = AlarmMember.newBuilder()
+                .setMemberID(limit.member().value())
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
+        return isFull() && !alarms.contains(full)
+                ? Stream.concat(alarms.stream(), Stream.of(full)).toList()
+                : alarms;
     }
 
     /** The problem and its remedies, for when the state {@link #isFull}. */
@@ -86,8 +122,16 @@ public final class StateMemory implements Component {
     public void onApplied(List<RevisionChanges> changes) {
         long bytes = 0;
         for (RevisionChanges revision : changes) {
+            if (revision.large()) {
+                bytes += IndexMemory.DELETION_BYTES * revision.changes().size();
+                outdated.set(true);
+                continue;
+            }
             for (Change change : revision.changes()) {
-                bytes += IndexMemory.growth(change.key().size(), change.created());
+                bytes += change.isDeletion()
+                        ? IndexMemory.DELETION_BYTES
+                        : IndexMemory.PUT_BYTES
+                                + (change.created() ? change.key().size() : 0);
             }
         }
         growth.addAndGet(bytes);
@@ -149,8 +193,13 @@ public final class StateMemory implements Component {
     private static long bytesOf(Collection<? extends MessageLite> messages) {
         long bytes = 0;
         for (MessageLite message : messages) {
-            bytes += MESSAGE_BYTES + PARSING_FACTOR * message.getSerializedSize();
+            bytes += bytesOf(message);
         }
         return bytes;
+    }
+
+    /** The heap of a parsed user or role. */
+    public static long bytesOf(MessageLite message) {
+        return MESSAGE_BYTES + PARSING_FACTOR * message.getSerializedSize();
     }
 }

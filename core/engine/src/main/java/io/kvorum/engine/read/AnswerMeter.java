@@ -22,6 +22,7 @@ final class AnswerMeter implements RowMeter {
     private long used;
     private long collected;
     private long expected;
+    private long selected;
 
     /** @param taken what the call has for this answer already */
     AnswerMeter(CallMemory memory, long taken) {
@@ -44,7 +45,7 @@ final class AnswerMeter implements RowMeter {
 
     /** What the whole answer seems to need, by the rows so far: a little more, and always more than it had. */
     long estimate() {
-        return Math.max(whole() / 8 * 9, used + used / 2);
+        return Math.max(Math.max(whole() / 8 * 9, used + used / 2), 2 * selected);
     }
 
     private long whole() {
@@ -54,6 +55,17 @@ final class AnswerMeter implements RowMeter {
     @Override
     public void expect(int rows) {
         expected += rows;
+    }
+
+    @Override
+    public void select(long bytes) {
+        selected = Math.max(selected, bytes);
+        if (bytes > Math.max(taken, STEP_BYTES)) {
+            if (!memory.take(bytes - taken)) {
+                throw new FullException();
+            }
+            taken = bytes;
+        }
     }
 
     @Override

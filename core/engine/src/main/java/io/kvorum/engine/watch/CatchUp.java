@@ -3,7 +3,6 @@ package io.kvorum.engine.watch;
 import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.answer.Header;
 import io.kvorum.api.answer.WatchAnswer;
-import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.watch.delivery.WatchLimits;
 import io.kvorum.engine.watch.delivery.WatchMemory;
 import io.kvorum.spi.runtime.Lane;
@@ -58,6 +57,7 @@ final class CatchUp {
     private final WatchMemory memory;
     private final Runnable beforeSending;
     private final BiConsumer<Watcher, String> cancel;
+    private final LargeResponses large;
 
     /** Sessions whose watchers are parked as all streams together have too much under way. */
     private final Set<WatchSession> starved = new LinkedHashSet<>();
@@ -90,6 +90,7 @@ final class CatchUp {
         this.memory = memory;
         this.beforeSending = beforeSending;
         this.cancel = cancel;
+        this.large = new LargeResponses(runtime, readLane, news, history, header, this);
     }
 
     /** Number of lagging watchers. */
@@ -109,6 +110,7 @@ final class CatchUp {
     void remove(Watcher watcher) {
         watcher.state = Watcher.State.CLOSED;
         lagging--;
+        endFragments(watcher);
     }
 
     /** The stream's outbox has room again. */
@@ -127,6 +129,7 @@ final class CatchUp {
             starved.clear();
             waking.forEach(this::unpark);
         }
+        large.work();
         CatchUpRead walk = finished;
         if (walk != null) {
             finished = null;
@@ -151,8 +154,12 @@ final class CatchUp {
             if (watcher.state != Watcher.State.LAGGING) {
                 continue;
             }
-            if (!watcher.session.outbox().hasRoom()) {
+            if (!watcher.session.hasRoom(watcher)) {
                 park(watcher);
+                continue;
+            }
+            if (watcher.nextChange != Watcher.NO_CHANGE) {
+                large.add(watcher);
                 continue;
             }
             if (groups.isEmpty()) {
@@ -193,34 +200,24 @@ final class CatchUp {
     }
 
     private void finish(CatchUpRead walk) {
-        beforeSending.run();
+        beforeSending();
         Header base = header.get();
         // A group that the walk has not reached is queued first, or it would wait for all watchers behind it to catch
         // up.
         List<CatchUpGroup> groups = new ArrayList<>(walk.groups());
         groups.sort(Comparator.comparing(group -> group.through() >= group.next()));
         for (CatchUpGroup group : groups) {
-            EncodedEvents block = null;
-            String failure = "";
-            try {
-                block = group.block();
-            } catch (KvorumException tooLong) {
-                failure = tooLong.text();
-            }
+            EncodedEvents block = group.block();
             Header groupHeader = base.withRevision(walk.headerRevision(group));
             for (Watcher watcher : group.members()) {
                 if (watcher.state != Watcher.State.LAGGING) {
                     continue;
                 }
                 if (group.compactRevision() != 0) {
-                    lagging--;
-                    watcher.state = Watcher.State.COMPACTED;
-                    watcher.session
-                            .outbox()
-                            .submit(WatchAnswer.compacted(base.withRevision(0), watcher.id, group.compactRevision()));
-                } else if (block == null) {
-                    // One revision is too long for any message: the watcher cannot go on without skipping it.
-                    cancel.accept(watcher, failure);
+                    cancelAsCompacted(watcher, group.compactRevision());
+                } else if (group.isOversized()) {
+                    watcher.next = group.through() + 1;
+                    continueAt(watcher, 0);
                 } else if (!block.isEmpty() && !watcher.session.sendEvents(watcher, groupHeader, block)) {
                     parkOrStarve(watcher);
                 } else {
@@ -229,6 +226,42 @@ final class CatchUp {
                 }
             }
         }
+    }
+
+    void cancelAsCompacted(Watcher watcher, long compactRevision) {
+        lagging--;
+        watcher.state = Watcher.State.COMPACTED;
+        watcher.session
+                .outbox()
+                .submit(WatchAnswer.compacted(header.get().withRevision(0), watcher.id, compactRevision));
+        endFragments(watcher);
+    }
+
+    void beforeSending() {
+        beforeSending.run();
+    }
+
+    void cancel(Watcher watcher, String reason) {
+        cancel.accept(watcher, reason);
+    }
+
+    /** Continues within the watcher's next revision, or after it for {@link Watcher#NO_CHANGE}. */
+    void continueAt(Watcher watcher, int change) {
+        if (change == Watcher.NO_CHANGE) {
+            endFragments(watcher);
+            advance(watcher, watcher.next + 1);
+        } else {
+            watcher.nextChange = change;
+            ready.add(watcher);
+        }
+    }
+
+    /** The stream's other watchers have waited for this one's last fragment. */
+    private void endFragments(Watcher watcher) {
+        if (watcher.nextChange > 0) {
+            unpark(watcher.session);
+        }
+        watcher.nextChange = Watcher.NO_CHANGE;
     }
 
     private void advance(Watcher watcher, long next) {
@@ -241,8 +274,8 @@ final class CatchUp {
         }
     }
 
-    private void parkOrStarve(Watcher watcher) {
-        if (watcher.session.outbox().hasRoom()) {
+    void parkOrStarve(Watcher watcher) {
+        if (watcher.session.hasRoom(watcher)) {
             watcher.session.park(watcher);
             starved.add(watcher.session);
             memory.awaitRoom();
@@ -253,7 +286,8 @@ final class CatchUp {
 
     private void park(Watcher watcher) {
         watcher.session.park(watcher);
-        if (watcher.session.outbox().awaitRoom()) {
+        if (!watcher.session.outbox().isReservedForOther(watcher.id)
+                && watcher.session.outbox().awaitRoom()) {
             unpark(watcher.session);
         }
     }

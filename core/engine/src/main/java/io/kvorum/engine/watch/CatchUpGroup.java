@@ -2,7 +2,6 @@ package io.kvorum.engine.watch;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.api.answer.EncodedEvents;
-import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.watch.event.EventForm;
 import io.kvorum.engine.watch.event.RevisionEncoder;
 import java.util.ArrayList;
@@ -16,6 +15,9 @@ final class CatchUpGroup {
     /** Distinct revisions in one answer (R177). */
     static final int REVISIONS_MAX = 1_000;
 
+    /** The heap of an encoded event, besides its bytes. */
+    private static final int EVENT_BYTES = 48;
+
     /** What watchers must have in common. */
     record Key(WatchInterval interval, int form, long next) {}
 
@@ -25,7 +27,9 @@ final class CatchUpGroup {
     private final List<ByteString> ofRevision = new ArrayList<>();
     private int revisions;
     private long bytes;
+    private long revisionBytes;
     private boolean closed;
+    private boolean oversized;
     private long through;
     private long compactRevision;
 
@@ -60,29 +64,51 @@ final class CatchUpGroup {
         return compactRevision;
     }
 
-    /** Adds the events of a revision, all or none; none closes the group before it. */
-    void collect(RevisionEncoder revision, int bytesMax) {
-        ofRevision.clear();
-        long revisionBytes = 0;
-        for (int i = 0; i < revision.count(); i++) {
-            if (key.interval().contains(revision.key(i)) && !EventForm.drops(key.form(), revision.change(i))) {
-                ByteString event = revision.event(i, EventForm.withPrevious(key.form()));
-                ofRevision.add(event);
-                revisionBytes += event.size();
+    /** Whether the revision after {@link #through} has too many events for this walk, so that {@link LargeResponses} must send them. */
+    boolean isOversized() {
+        return oversized;
+    }
+
+    /**
+     * Collects the events of a revision, or of its next part. If they do not fit, the group is closed before that revision.
+     *
+     * @param revisionBytesMax the heap for the events of this revision
+     */
+    void collect(RevisionEncoder part, int bytesMax, long revisionBytesMax) {
+        for (int i = 0; i < part.count() && !closed; i++) {
+            if (key.interval().contains(part.key(i)) && !EventForm.drops(key.form(), part.change(i))) {
+                ByteString event = part.event(i, EventForm.withPrevious(key.form()));
+                revisionBytes += event == null ? 0 : event.size();
+                if (event == null
+                        || revisionBytes + (long) EVENT_BYTES * ofRevision.size() > revisionBytesMax
+                        || revisions > 0 && bytes + revisionBytes > bytesMax) {
+                    oversized = revisions == 0;
+                    ofRevision.clear();
+                    close(part.revision() - 1);
+                } else {
+                    ofRevision.add(event);
+                }
             }
         }
-        if (revisions > 0 && bytes + revisionBytes > bytesMax) {
-            close(revision.revision() - 1);
-            return;
-        }
+    }
+
+    /** Adds the collected events of a revision to the answer. */
+    void endRevision(long revision) {
         if (!ofRevision.isEmpty()) {
             events.addAll(ofRevision);
             bytes += revisionBytes;
             revisions++;
         }
+        ofRevision.clear();
+        revisionBytes = 0;
         if (revisions == REVISIONS_MAX) {
-            close(revision.revision());
+            close(revision);
         }
+    }
+
+    /** Whether it may want a key between these two, both included. */
+    boolean overlaps(byte[] lowest, byte[] highest) {
+        return key.interval().overlaps(lowest, highest);
     }
 
     /** Nothing more is added. */
@@ -97,11 +123,6 @@ final class CatchUpGroup {
         compactRevision = compaction;
     }
 
-    /**
-     * The events.
-     *
-     * @throws KvorumException if a single revision is longer than gRPC can carry
-     */
     EncodedEvents block() {
         return EncodedEvents.of(events);
     }

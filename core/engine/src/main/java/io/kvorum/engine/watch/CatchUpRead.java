@@ -7,9 +7,14 @@ import io.kvorum.engine.watch.delivery.WatchLimits;
 import io.kvorum.engine.watch.event.RevisionEncoder;
 import io.kvorum.state.mvcc.History;
 import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.ChangeRun;
 import io.kvorum.state.mvcc.key.RevisionChanges;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One bounded walk through history for several groups at once: over at most {@value #WINDOW} revisions, until a group
@@ -90,24 +95,23 @@ final class CatchUpRead {
 
     /** Returns where to go on. */
     private long readChunk(long cursor, long end) {
-        List<RevisionChanges> chunk;
+        long before = bytes;
+        long next = cursor;
         try {
             int revisions = (int) Math.min(CHUNK_REVISIONS, end - cursor + 1);
-            chunk = history.changesSince(cursor, revisions, chunkChanges);
+            List<RevisionChanges> chunk = history.changesSince(cursor, revisions, chunkChanges);
+            if (chunk.isEmpty()) {
+                return end + 1;
+            }
+            for (int i = 0; i < chunk.size() && next <= end && !stopped; i++) {
+                collect(chunk.get(i));
+                next = chunk.get(i).revision() + 1;
+            }
         } catch (KvorumException failure) {
             if (failure.code().orElse(null) != ErrorCode.COMPACTED) {
                 throw failure;
             }
-            return stopAt(cursor, end);
-        }
-        if (chunk.isEmpty()) {
-            return end + 1;
-        }
-        long before = bytes;
-        long next = cursor;
-        for (int i = 0; i < chunk.size() && next <= end && !stopped; i++) {
-            collect(chunk.get(i));
-            next = chunk.get(i).revision() + 1;
+            return stopAt(next, end);
         }
         // The first chunk is small, because its rows may be large.
         long fitting = (long) chunkChanges * CHUNK_BYTES / Math.max(1, bytes - before);
@@ -132,16 +136,49 @@ final class CatchUpRead {
     }
 
     private void collect(RevisionChanges changes) {
-        RevisionEncoder encoder = new RevisionEncoder(changes, history);
+        long revision = changes.revision();
+        List<CatchUpGroup> wanting = new ArrayList<>(groups.size());
         for (CatchUpGroup group : groups) {
-            if (group.isOpen() && group.next() <= changes.revision()) {
-                group.collect(encoder, limits.fragmentBytes());
-                stopped |= !group.isOpen();
+            if (group.isOpen() && group.next() <= revision) {
+                wanting.add(group);
             }
         }
-        for (Change change : changes.changes()) {
-            ByteString row = change.row();
-            bytes += change.key().size() + (row == null ? 0 : row.size());
+        if (changes.large()) {
+            collectInParts(revision, wanting);
+        } else {
+            RevisionEncoder encoder = new RevisionEncoder(changes, history);
+            wanting.forEach(group -> group.collect(encoder, limits.fragmentBytes(), Long.MAX_VALUE));
+            bytes += encoder.previousBytes();
+            for (Change change : changes.changes()) {
+                ByteString row = change.row();
+                bytes += change.key().size() + (row == null ? 0 : row.size());
+            }
+        }
+        for (CatchUpGroup group : wanting) {
+            group.endRevision(revision);
+            stopped |= !group.isOpen();
+        }
+        stopped |= changes.large() || bytes >= limits.catchUpBytesMax();
+    }
+
+    /** One pass serves all groups that want little of a large revision. */
+    private void collectInParts(long revision, List<CatchUpGroup> wanting) {
+        for (int sub = 0; wanting.stream().anyMatch(CatchUpGroup::isOpen); ) {
+            ChangeRun run = history.changesOf(revision, sub);
+            if (run.changes().isEmpty()) {
+                return;
+            }
+            RevisionEncoder part = new RevisionEncoder(new RevisionChanges(revision, run.changes()), history);
+            List<byte[]> keys =
+                    IntStream.range(0, part.count()).mapToObj(part::key).toList();
+            byte[] lowest = Collections.min(keys, Arrays::compareUnsigned);
+            byte[] highest = Collections.max(keys, Arrays::compareUnsigned);
+            for (CatchUpGroup group : wanting) {
+                if (group.overlaps(lowest, highest)) {
+                    group.collect(part, limits.fragmentBytes(), RevisionChanges.BYTES_MAX / wanting.size());
+                }
+            }
+            sub = run.end();
         }
     }
 }

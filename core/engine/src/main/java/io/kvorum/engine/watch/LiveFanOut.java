@@ -2,7 +2,6 @@ package io.kvorum.engine.watch;
 
 import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.answer.Header;
-import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.watch.event.EventForm;
 import io.kvorum.engine.watch.event.RevisionEncoder;
 import io.kvorum.state.mvcc.History;
@@ -55,8 +54,8 @@ final class LiveFanOut {
      * Sends the events of the next revision.
      *
      * @param header carries the revision (R180)
-     * @param refused gets the watchers whose stream had no room, already taken out of the index, and those whose events no
-     *     message can carry: they meet the same failure in history
+     * @param refused gets the watchers whose stream had no room, already taken out of the index, and those whose events are
+     *     too many to be encoded at once
      */
     void fanOut(RevisionChanges changes, Header header, List<Watcher> refused) {
         delivered = changes.revision();
@@ -79,6 +78,7 @@ final class LiveFanOut {
             set.clearMatches();
         }
         touched.clear();
+        Arrays.fill(blocks, null);
     }
 
     private void send(WatcherSet set, RevisionEncoder encoder, Header header, List<Watcher> refused) {
@@ -90,7 +90,7 @@ final class LiveFanOut {
             }
             EncodedEvents block = blocks[watcher.form];
             if (block == null) {
-                block = blockOrNone(set, encoder, watcher.form);
+                block = encoder.block(set.matches(), set.matchCount(), watcher.form);
                 blocks[watcher.form] = block;
             }
             if (block == null || !block.isEmpty() && !watcher.session.sendEvents(watcher, header, block)) {
@@ -98,15 +98,6 @@ final class LiveFanOut {
                 index.remove(watcher);
                 refused.add(watcher);
             }
-        }
-    }
-
-    /** Null if no message can carry the events. */
-    private static EncodedEvents blockOrNone(WatcherSet set, RevisionEncoder encoder, int form) {
-        try {
-            return encoder.block(set.matches(), set.matchCount(), form);
-        } catch (KvorumException tooLong) {
-            return null;
         }
     }
 }

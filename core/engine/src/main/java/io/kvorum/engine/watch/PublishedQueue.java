@@ -31,7 +31,8 @@ final class PublishedQueue {
         long batchBytes = 0;
         int batchChanges = 0;
         for (int i = 0; i < revisions.size(); i++) {
-            List<Change> ofRevision = revisions.get(i).changes();
+            List<Change> ofRevision =
+                    revisions.get(i).large() ? List.of() : revisions.get(i).changes();
             batchChanges += ofRevision.size();
             for (int j = 0; j < ofRevision.size(); j++) {
                 Change change = ofRevision.get(j);

@@ -247,6 +247,10 @@ public final class WatchHub implements Watch {
         if (revision <= live.delivered()) {
             return;
         }
+        if (changes.large()) {
+            jumpTo(revision);
+            return;
+        }
         if (revision != live.delivered() + 1) {
             jumpTo(revision - 1);
         }

@@ -70,6 +70,12 @@ final class WatchInterval {
         return Arrays.compareUnsigned(from, other) <= 0 && (to == null || Arrays.compareUnsigned(other, to) < 0);
     }
 
+    /** Whether it has a key between these two, both included. */
+    boolean overlaps(byte[] lowest, byte[] highest) {
+        return contains(lowest)
+                || Arrays.compareUnsigned(lowest, from) <= 0 && Arrays.compareUnsigned(from, highest) <= 0;
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof WatchInterval interval

@@ -185,6 +185,41 @@ final class WatchSession implements WatchStream {
         return all;
     }
 
+    /** Whether events of this watcher may be submitted. */
+    boolean hasRoom(Watcher watcher) {
+        return outbox.hasRoom() && !outbox.isReservedForOther(watcher.id);
+    }
+
+    /**
+     * Sends events as one response.
+     *
+     * @param more whether it is a fragment that others follow
+     * @return false, and nothing was sent, if the outbox has no room
+     */
+    boolean sendPart(Watcher watcher, Header header, EncodedEvents events, boolean more) {
+        if (!reserve(watcher, events, false)) {
+            return false;
+        }
+        outbox.submit(WatchAnswer.fragment(header, watcher.id, more, events));
+        return true;
+    }
+
+    private boolean reserve(Watcher watcher, EncodedEvents events, boolean inParts) {
+        if (!hasRoom(watcher) || !outbox.reserve(events, inParts)) {
+            return false;
+        }
+        watcher.quiet = false;
+        return true;
+    }
+
+    /** The size of the events in a fragment, unless it has only one (R189). */
+    long fragmentEventBytes(Watcher watcher, Header header) {
+        return limits.fragmentBytes()
+                - 1L
+                - WatchAnswer.fragment(header, watcher.id, true, EncodedEvents.NONE)
+                        .encodedSize();
+    }
+
     /**
      * Sends events of whole revisions, in parts where that is asked for and needed (R189).
      *
@@ -193,17 +228,16 @@ final class WatchSession implements WatchStream {
     boolean sendEvents(Watcher watcher, Header header, EncodedEvents events) {
         WatchAnswer whole = WatchAnswer.events(header, watcher.id, events);
         boolean inParts = watcher.fragment && events.count() >= 2 && whole.encodedSize() >= limits.fragmentBytes();
-        if (!outbox.hasRoom() || !outbox.reserve(events, inParts)) {
+        if (!reserve(watcher, events, inParts)) {
             return false;
         }
-        watcher.quiet = false;
         if (!inParts) {
             outbox.submit(whole);
             return true;
         }
         int first = 0;
         while (first < events.count()) {
-            int end = endOfFragment(whole.encodedSize() - events.block().size(), events, first);
+            int end = endOfFragment(fragmentEventBytes(watcher, header), events, first);
             boolean more = end < events.count();
             outbox.submit(WatchAnswer.fragment(header, watcher.id, more, events.slice(first, end)));
             first = end;
@@ -212,11 +246,10 @@ final class WatchSession implements WatchStream {
     }
 
     /** As many events as stay below the bound, but at least one. */
-    private int endOfFragment(int sizeWithoutEvents, EncodedEvents events, int first) {
-        // The mark of a fragment that others follow takes two bytes.
-        long size = sizeWithoutEvents + 2L + events.encodedSize(first);
+    private static int endOfFragment(long bytesMax, EncodedEvents events, int first) {
+        long size = events.encodedSize(first);
         int end = first + 1;
-        while (end < events.count() && size + events.encodedSize(end) < limits.fragmentBytes()) {
+        while (end < events.count() && size + events.encodedSize(end) <= bytesMax) {
             size += events.encodedSize(end++);
         }
         return end;

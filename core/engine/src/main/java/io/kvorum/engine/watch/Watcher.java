@@ -4,6 +4,9 @@ import io.kvorum.engine.watch.event.EventForm;
 
 /** One watcher of one stream. Watch lane only, apart from its final fields. */
 final class Watcher {
+    /** The {@link #nextChange} of a watcher that gets whole revisions. */
+    static final int NO_CHANGE = -1;
+
     /** Where its next event comes from. */
     enum State {
         /** In the index: from the fan-out of published revisions, as far as they are not below {@link #next}. */
@@ -29,6 +32,9 @@ final class Watcher {
     State state = State.CLOSED;
     /** Every matching revision below has been sent, or is none of this watcher's. */
     long next;
+
+    /** While {@link LargeResponses} serves revision {@link #next}: the sub-revision of the first change that has not been sent. */
+    int nextChange = NO_CHANGE;
 
     /** Whether its last catch-up read came to the end of the history. */
     boolean reachedEnd;

@@ -62,6 +62,19 @@ class BoundedReadsTest {
     }
 
     @Test
+    void theListOfSelectedKeysTakesMemoryBeforeAnyRowIsRead() {
+        for (long mebibytes : List.of(20L, 40L)) {
+            reads.run(new FakeCall(budget), reply("selection"), meter -> {
+                meter.select(mebibytes * MIB);
+                return 0;
+            });
+            simulation.settle();
+            assertThat(budget.taken()).isEqualTo(20 * MIB);
+        }
+        assertThat(heard).containsExactly("selection 0");
+    }
+
+    @Test
     void nobodyWaitsForMemoryLongerThanForAnythingElse() {
         FakeCall first = read("first", 20);
         FakeCall second = read("second", 25);

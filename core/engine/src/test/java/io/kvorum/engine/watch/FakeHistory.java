@@ -6,6 +6,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.state.mvcc.History;
 import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.ChangeRun;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,12 +16,20 @@ import java.util.TreeMap;
 
 /** A store that keeps every revision in memory; thread-safe by one lock. */
 final class FakeHistory implements History {
+    static final int RUN_CHANGES = 100;
+
     private final TreeMap<Long, RevisionChanges> revisions = new TreeMap<>();
     private final Map<String, TreeMap<Long, KeyValue>> rows = new HashMap<>();
     private long published = 1;
     private long compacted = -1;
     private int scans;
     private int revisionsRead;
+
+    /** Revisions with so many changes are large. */
+    int largeFrom = Integer.MAX_VALUE;
+
+    int runsRead;
+    int previousValuesRead;
 
     /** Runs at the end of each {@link #changesSince}. */
     Runnable afterRead = () -> {};
@@ -32,7 +41,7 @@ final class FakeHistory implements History {
         for (String operation : operations) {
             changes.add(operation.startsWith("-") ? delete(operation.substring(1)) : put(operation));
         }
-        RevisionChanges revision = new RevisionChanges(published, List.copyOf(changes));
+        RevisionChanges revision = new RevisionChanges(published, List.copyOf(changes), changes.size() >= largeFrom);
         revisions.put(published, revision);
         return revision;
     }
@@ -114,10 +123,21 @@ final class FakeHistory implements History {
     }
 
     @Override
+    public synchronized ChangeRun changesOf(long revision, int fromSub) {
+        if (revision < compacted) {
+            throw new KvorumException(ErrorCode.COMPACTED);
+        }
+        runsRead++;
+        List<Change> all = revisions.get(revision).changes();
+        return new ChangeRun(fromSub, all.subList(fromSub, Math.min(all.size(), fromSub + RUN_CHANGES)));
+    }
+
+    @Override
     public synchronized ByteString rowAt(ByteString key, long revision) {
         if (revision < compacted) {
             return null;
         }
+        previousValuesRead++;
         KeyValue row = last(key.toStringUtf8(), revision);
         return row == null ? null : row.toByteString();
     }

@@ -3,9 +3,12 @@ package io.kvorum.engine.watch;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.answer.Header;
 import io.kvorum.engine.watch.delivery.WatchLimits;
+import io.kvorum.spi.runtime.MemoryBudget;
+import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +22,7 @@ final class WatchWorld {
     final Simulation simulation;
     final SimulatedRuntime runtime;
     final FakeHistory history = new FakeHistory();
+    final MemoryBudget clientMemory = new MemoryBudget(96 << 20);
     final WatchHub hub;
     boolean learner;
     boolean leaderKnown = true;
@@ -32,13 +36,21 @@ final class WatchWorld {
         simulation = new Simulation(seed);
         runtime = new SimulatedRuntime(simulation, "n1", Path.of("unused"));
         hub = new WatchHub(
-                runtime,
+                withClientMemory(runtime),
                 history,
                 () -> new Header(1, 2, 999, 3),
                 () -> learner,
                 () -> leaderKnown,
                 (context, key, end) -> guard.refusal(context, key, end),
                 limits);
+    }
+
+    private NodeRuntime withClientMemory(NodeRuntime unbounded) {
+        return (NodeRuntime) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NodeRuntime.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("clientMemory") ? clientMemory : method.invoke(unbounded, arguments));
     }
 
     static WatchLimits limits(int publishedBytes, int answers, int answerBytes, int unanswered) {

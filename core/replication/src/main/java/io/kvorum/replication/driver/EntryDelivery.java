@@ -41,6 +41,7 @@ final class EntryDelivery {
     private final NodeRuntime runtime;
     private final ReplicatedStateMachine machine;
     private final long durableAfterEntries;
+    private final long durableAfterBytes;
     private final Signal protocol;
     private final LongConsumer onDurable;
     private final Signal signal;
@@ -86,6 +87,7 @@ final class EntryDelivery {
             long appliedIndex,
             LogBacklog backlog,
             long durableAfterEntries,
+            long unflushedBytesMax,
             Signal protocol,
             LongConsumer onDurable) {
         this.runtime = runtime;
@@ -96,6 +98,7 @@ final class EntryDelivery {
         this.logDurableIndex = backlog.lastIndex();
         this.backlog = backlog;
         this.durableAfterEntries = durableAfterEntries;
+        this.durableAfterBytes = Math.min(DURABLE_AFTER_BYTES, unflushedBytesMax);
         this.protocol = protocol;
         this.onDurable = onDurable;
         this.signal = machine.lane().signal(this::work);
@@ -299,7 +302,7 @@ final class EntryDelivery {
     }
 
     private void askForDurability() {
-        boolean due = appliedIndex - askedIndex >= durableAfterEntries || bytesSinceAsked >= DURABLE_AFTER_BYTES;
+        boolean due = appliedIndex - askedIndex >= durableAfterEntries || bytesSinceAsked >= durableAfterBytes;
         if (flushWanted) {
             flushWanted = false;
             due |= hasUnflushed();

@@ -189,6 +189,8 @@ public final class ProtocolDriver implements Consensus {
             ReplicatedStateMachine machine, AppliedState applied, LogReplay replay, WriteAheadLog log, Protocol core) {
         Lane walLane = runtime.lane("wal", LANE_TASKS, LaneKind.LOG);
         Lane readLane = runtime.lane("wal-read", LANE_TASKS);
+        // A log that is not durable is in memory, so it keeps little of what has been applied.
+        long appliedBytesMax = log.limits().durable() ? Long.MAX_VALUE : settings.pendingBytesMax() / 2;
         LogWriter writer = new LogWriter(
                 runtime,
                 walLane,
@@ -196,7 +198,7 @@ public final class ProtocolDriver implements Consensus {
                 replay.index(),
                 replay.hardState(),
                 settings.catchUpEntries(),
-                settings.catchUpBytes(),
+                Math.min(settings.catchUpBytes(), appliedBytesMax),
                 metrics,
                 protocolSignal,
                 // On account of a log that forgets nothing is promised.
@@ -216,6 +218,7 @@ public final class ProtocolDriver implements Consensus {
                 applied.index(),
                 replay.backlog(fetcher),
                 settings.snapshotCount(),
+                appliedBytesMax,
                 protocolSignal,
                 writer::machineIsDurable);
         long commandBytesMax = log.limits().recordBytesMax() - LogRecords.ENTRY_HEADER_BYTES;

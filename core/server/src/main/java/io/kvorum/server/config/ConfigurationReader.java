@@ -6,6 +6,7 @@ import io.kvorum.server.config.Configuration.ChosenParts;
 import io.kvorum.server.config.Configuration.EffectiveSetting;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
+import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.config.setting.Setting;
 import io.kvorum.server.config.setting.SettingCatalog;
 import io.kvorum.server.config.setting.TuningSettings;
@@ -35,6 +36,8 @@ final class ConfigurationReader {
     private final Map<String, Given> given;
     private final DefaultRoute route;
     private final Findings findings;
+    private final long heapBytes;
+
     private final Map<String, EffectiveSetting> effective = new LinkedHashMap<>();
     private final Set<String> wrong = new LinkedHashSet<>();
     // A setting of the server may be one of a part too. What only the part refuses is reported only if the rules have
@@ -52,6 +55,15 @@ final class ConfigurationReader {
         this.given = given;
         this.route = route;
         this.findings = findings;
+        this.heapBytes = PartSettings.heapBytes(memoryBudget(given.get(PartSettings.MEMORY_BUDGET_BYTES.name())));
+    }
+
+    private static long memoryBudget(Given value) {
+        try {
+            return value == null ? 0 : PartSettings.MEMORY_BUDGET_BYTES.parse(value.text());
+        } catch (IllegalArgumentException invalid) {
+            return 0; // Reported with the other settings.
+        }
     }
 
     /** Fails with everything that is wrong, as {@link ConfigurationException}. */
@@ -139,8 +151,10 @@ final class ConfigurationReader {
     private <T> void readValue(ConfigKey<T> key, String name, Config.Builder builder) {
         Given value = given.get(name);
         if (value == null) {
-            if (key.defaultValue().isPresent()) {
-                effective.put(name, new EffectiveSetting(name, defaultText(key), Origin.DEFAULT));
+            Optional<T> fallback = key.defaultFor(heapBytes);
+            if (fallback.isPresent()) {
+                builder.set(key, fallback.get());
+                effective.put(name, new EffectiveSetting(name, key.format(fallback.get()), Origin.DEFAULT));
             } else {
                 findings.refuse("--" + name + " needs a value: " + key.doc());
             }
@@ -180,10 +194,6 @@ final class ConfigurationReader {
                 findings.refuse(
                         "invalid value \"" + shown + "\" for " + value.origin().place() + ": " + cause);
         }
-    }
-
-    private static <T> String defaultText(ConfigKey<T> key) {
-        return key.defaultValue().map(key::format).orElse("");
     }
 
     private void readPart(Part part, RoomForRequests room, Map<Part, Config> partConfigs) {

@@ -12,8 +12,8 @@ public final class ClientMemory {
      * @param bytes as the operator has set it, or 0 for three eighths of the heap: the rest is for the key index, caches,
      *     changes that were not flushed, and for garbage
      */
-    public static MemoryBudget budget(long bytes) {
-        return new MemoryBudget(bytes != 0 ? bytes : Runtime.getRuntime().maxMemory() / 8 * 3);
+    public static MemoryBudget budget(long bytes, long heapBytes) {
+        return new MemoryBudget(bytes != 0 ? bytes : heapBytes / 8 * 3);
     }
 
     /** Registers the measurements with a node's runtime. */

@@ -12,6 +12,7 @@ import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.schema.ImagesDecorator;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Withholds batches from a backend until the log has their entries. Delaying {@code flush} would not be enough, because
  * a backend may make a batch durable at any time (STO-2). Readers see the withheld rows at once. A flush does
- * not cover them, and never waits for the log, which may need that flush to regain space.
+ * not cover them, and never waits for the log, which may need that flush to regain space. {@link SpilledRows} are not withheld, because
+ * a restart discards them unless the batch that completes them is there.
  *
  * <p>The backend's threading rules apply. Only the writer may call {@link #beginEntries} and {@link #onLogDurable}.
  */
@@ -93,6 +95,10 @@ public final class DeferringStorage extends StorageDecorator {
 
     @Override
     public void apply(WriteBatch batch) {
+        if (SpilledRows.isSpill(batch)) {
+            backend.apply(batch);
+            return;
+        }
         if (queue.isEmpty() && appliedIndex <= durableIndex) {
             backend.apply(batch);
             passedIndex = appliedIndex;

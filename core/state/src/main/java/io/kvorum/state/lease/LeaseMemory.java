@@ -3,39 +3,32 @@ package io.kvorum.state.lease;
 import com.google.protobuf.ByteString;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Estimates the heap of leases and their keys, in bytes. An expiry cannot be refused, so a lease with many keys also reserves the memory to
- * delete them. The apply lane writes; any thread reads.
- */
-final class LeaseMemory {
-    private static final long LEASE_BYTES = 200;
-    private static final long KEY_BYTES = 140;
-    private static final long SMALL_LEASE_BYTES = 1 << 20;
+/** Estimates the heap of leases and their keys, in bytes. The apply lane writes; any thread reads. */
+public final class LeaseMemory {
+    /** A lease without keys. */
+    public static final long LEASE_BYTES = 200;
 
-    /** Deleting a key takes about this many times the memory of attaching it. */
-    private static final long DELETION_FACTOR = 3;
+    private static final long KEY_BYTES = 140;
 
     private final AtomicLong keyBytes = new AtomicLong();
 
-    void attached(LeaseRecord lease, ByteString key) {
-        add(lease, KEY_BYTES + key.size());
+    LeaseMemory() {}
+
+    /** What a key adds by being attached to a lease. */
+    public static long bytesOf(ByteString key) {
+        return KEY_BYTES + key.size();
     }
 
-    void detached(LeaseRecord lease, ByteString key) {
-        add(lease, -KEY_BYTES - key.size());
+    void attached(ByteString key) {
+        keyBytes.addAndGet(bytesOf(key));
     }
 
-    void revoked(LeaseRecord lease) {
-        add(lease, -lease.keyBytes);
+    void detached(ByteString key) {
+        keyBytes.addAndGet(-bytesOf(key));
     }
 
-    private void add(LeaseRecord lease, long bytes) {
-        keyBytes.addAndGet(withReserve(lease.keyBytes + bytes) - withReserve(lease.keyBytes));
-        lease.keyBytes += bytes;
-    }
-
-    private static long withReserve(long bytes) {
-        return bytes + DELETION_FACTOR * Math.max(0, bytes - SMALL_LEASE_BYTES);
+    void clear() {
+        keyBytes.set(0);
     }
 
     long bytes(int leases) {

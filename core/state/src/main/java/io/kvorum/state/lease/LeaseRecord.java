@@ -21,9 +21,6 @@ public class LeaseRecord implements SortedKeys, AttachedLease {
     /** Null, the only key, or a sorted set of keys: most leases hold one key. Written by the apply lane only. */
     private volatile Object keys;
 
-    /** Maintained by {@link LeaseMemory}. */
-    long keyBytes;
-
     /**
      * Makes one without keys.
      *

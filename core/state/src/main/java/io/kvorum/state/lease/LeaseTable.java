@@ -96,8 +96,8 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     private void replaceAll(List<L> stored) {
         for (L record : records.values()) {
             record.revoke();
-            memory.revoked(record);
         }
+        memory.clear();
         observer.ended(records.size() + ended);
         records.clear();
         leaseOfKey.clear();
@@ -142,7 +142,6 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
             if (before != null) {
                 detach(key);
                 before.removeKey(key);
-                memory.detached(before, key);
             }
         }
     }
@@ -151,6 +150,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     private void detach(ByteString key) {
         detachments.note(key, currentRevision.getAsLong() + 2);
         leaseOfKey.remove(new ClientKey(key));
+        memory.detached(key);
     }
 
     /**
@@ -168,10 +168,10 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
         if (before != record) {
             if (before != null) {
                 before.removeKey(key);
-                memory.detached(before, key);
+            } else {
+                memory.attached(key);
             }
             record.addKey(key);
-            memory.attached(record, key);
         }
     }
 
@@ -208,7 +208,6 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
         List<ByteString> keys = record.keys();
         keys.forEach(this::detach);
         record.revoke();
-        memory.revoked(record);
         ended++;
         unwritten.add(id);
         revoked.increment();

@@ -3,6 +3,7 @@ package io.kvorum.state.mvcc;
 import com.google.protobuf.ByteString;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
+import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.List;
 
 /**
@@ -33,7 +34,13 @@ final class CachedMoments implements Moments {
             @Override
             Selection select(KeyInterval interval, long at, int changesSeen, boolean descending, long limit) {
                 return spend(store.select(
-                        interval, at, changesSeen, descending, Math.min(limit, rowsLeft + 1L), leavesLeft));
+                        interval,
+                        at,
+                        changesSeen,
+                        descending,
+                        Math.min(limit, rowsLeft + 1L),
+                        leavesLeft,
+                        RowMeter.NONE));
             }
 
             @Override

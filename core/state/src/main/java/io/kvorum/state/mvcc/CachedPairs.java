@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
+import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.List;
 
 /** The key space at one published revision, as far as it can be had at once. See {@link MvccStore#cachedPairs}. */
@@ -46,7 +47,13 @@ final class CachedPairs implements PairSource {
         }
         long at = MvccStore.checkedRevision(atRevision, revision, compactRevision());
         Selection selection = store.select(
-                interval, at, IndexLeaf.ALL_CHANGES, descending, Math.min(limit, rowsMax + 1L), LEAVES_MAX);
+                interval,
+                at,
+                IndexLeaf.ALL_CHANGES,
+                descending,
+                Math.min(limit, rowsMax + 1L),
+                LEAVES_MAX,
+                RowMeter.NONE);
         if (isReplaced() || selection == null || selection.size() > rowsMax) {
             return null;
         }

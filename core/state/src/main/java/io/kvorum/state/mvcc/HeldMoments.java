@@ -65,7 +65,8 @@ public final class HeldMoments implements AutoCloseable {
 
             @Override
             Selection select(KeyInterval interval, long at, int changesSeen, boolean descending, long limit) {
-                return standing(() -> store.select(interval, at, changesSeen, descending, limit, Integer.MAX_VALUE));
+                return standing(
+                        () -> store.select(interval, at, changesSeen, descending, limit, Integer.MAX_VALUE, meter));
             }
 
             @Override

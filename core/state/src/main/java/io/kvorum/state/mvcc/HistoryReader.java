@@ -10,19 +10,25 @@ import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.ChangeRun;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.RevisionChanges;
+import io.kvorum.state.mvcc.row.PendingRows;
 import io.kvorum.state.mvcc.row.RevisionBytes;
 import io.kvorum.state.mvcc.row.RowMeter;
 import io.kvorum.state.mvcc.row.RowReader;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Reads what was changed when, out of the storage. Any thread. */
 final class HistoryReader {
     /** A read ends after the revision that makes it so long. */
     private static final long READ_BYTES_MAX = 4L << 20;
+
+    /** The same for a part of one revision. */
+    private static final long RUN_BYTES_MAX = 512 << 10;
 
     private final MvccStore store;
     private final StorageBackend backend;
@@ -33,11 +39,29 @@ final class HistoryReader {
     }
 
     List<RevisionChanges> changesSince(long fromRevision, int revisionsMax, int changesMax) {
+        return uncompacted(fromRevision, () -> read(fromRevision, revisionsMax, changesMax));
+    }
+
+    ChangeRun run(long revision, int fromSub) {
+        return uncompacted(revision, () -> readRun(revision, fromSub));
+    }
+
+    /** Like {@link #run}, but also returns compacted rows that are still in the storage. */
+    ChangeRun storedRun(long revision, int fromSub) {
+        return uncompacted(Long.MAX_VALUE, () -> readRun(revision, fromSub));
+    }
+
+    RevisionChanges large(long revision, int count) {
+        return new RevisionChanges(revision, new StoredChanges(this, revision, count), true);
+    }
+
+    /** Reads again if a snapshot replaces the rows meanwhile. */
+    private <T> T uncompacted(long revision, Supplier<T> read) {
         while (true) {
             long since = store.epoch().await();
             try {
-                store.requireReadable(fromRevision, since);
-                return store.readable(fromRevision, since, () -> read(fromRevision, revisionsMax, changesMax));
+                store.requireReadable(revision, since);
+                return store.readable(revision, since, read);
             } catch (KvorumException failure) {
                 if (store.epoch().holds(since)) {
                     throw failure;
@@ -53,6 +77,7 @@ final class HistoryReader {
         int changeCount = 0;
         long bytes = 0;
         long open = 0;
+        long openBytes = 0;
         KeyRange range =
                 new KeyRange(RevisionBytes.of(Math.max(fromRevision, 0), 0), RevisionBytes.of(published + 1, 0));
         try (RowCursor cursor = backend.scan(EngineRows.KEYS, range, false, Integer.MAX_VALUE)) {
@@ -62,11 +87,17 @@ final class HistoryReader {
                 if (main != open && !changes.isEmpty()) {
                     revisions.add(new RevisionChanges(open, List.copyOf(changes)));
                     changes.clear();
+                    openBytes = 0;
                     if (revisions.size() >= revisionsMax || changeCount >= changesMax || bytes >= READ_BYTES_MAX) {
                         break;
                     }
                 }
+                if (openBytes > RevisionChanges.BYTES_MAX) {
+                    revisions.add(large(main, StoredChanges.UNCOUNTED));
+                    return revisions;
+                }
                 open = main;
+                openBytes += PendingRows.CHANGE_BYTES + cursor.value().length();
                 changes.add(change(RowReader.view(cursor.value())));
                 changeCount++;
                 bytes += cursor.value().length();
@@ -76,6 +107,25 @@ final class HistoryReader {
             revisions.add(new RevisionChanges(open, List.copyOf(changes)));
         }
         return revisions;
+    }
+
+    private ChangeRun readRun(long revision, int fromSub) {
+        List<Change> changes = new ArrayList<>();
+        int first = fromSub;
+        KeyRange range = new KeyRange(RevisionBytes.of(revision, fromSub), RevisionBytes.of(revision + 1, 0));
+        try (RowCursor cursor = backend.scan(EngineRows.KEYS, range, false, Integer.MAX_VALUE)) {
+            for (long bytes = 0; bytes < RUN_BYTES_MAX && cursor.next(); ) {
+                int sub = RevisionBytes.sub(cursor.key());
+                if (changes.isEmpty()) {
+                    first = sub;
+                } else if (sub != first + changes.size()) {
+                    break;
+                }
+                changes.add(change(RowReader.view(cursor.value())));
+                bytes += PendingRows.CHANGE_BYTES + cursor.value().length();
+            }
+        }
+        return new ChangeRun(first, changes);
     }
 
     private static Change change(ByteString row) {

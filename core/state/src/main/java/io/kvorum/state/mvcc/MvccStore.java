@@ -16,6 +16,7 @@ import io.kvorum.state.mvcc.index.KeyIndex;
 import io.kvorum.state.mvcc.index.PagedSelections;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.ChangeRun;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.FetchedRows;
@@ -24,9 +25,9 @@ import io.kvorum.state.mvcc.row.PendingRows;
 import io.kvorum.state.mvcc.row.RowCache;
 import io.kvorum.state.mvcc.row.RowMeter;
 import io.kvorum.state.mvcc.row.RowReader;
+import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -51,6 +52,7 @@ public final class MvccStore implements History {
     private final KeyIndex index = new KeyIndex();
     private final PendingRows pending = new PendingRows();
     private final CheckpointSchedule checkpoints = new CheckpointSchedule();
+    private final SpilledRows spilled;
     private final RowCache written;
     private final FetchedRows fetched;
     private final RowReader rowReader;
@@ -78,6 +80,7 @@ public final class MvccStore implements History {
      */
     public MvccStore(StorageBackend backend, Metrics metrics, long rowCacheBytes) {
         this.backend = backend;
+        this.spilled = new SpilledRows(backend);
         this.written = new RowCache(rowCacheBytes / 2);
         this.fetched = new FetchedRows(rowCacheBytes / 2);
         this.rowReader = new RowReader(backend, written, fetched);
@@ -148,17 +151,23 @@ public final class MvccStore implements History {
     /** Adds all rows that are not yet in a batch. Apply lane. */
     public void drainInto(WriteBatch batch) {
         pending.drainInto(batch);
+        spilled.drainInto(batch);
         compaction.drainInto(batch);
     }
 
-    /** Estimated heap of the changes since the last {@link #publish}. Apply lane. */
+    /** Estimated heap of the changes since the last {@link #publish}; without bound after a large revision. Apply lane. */
     public long pendingBytes() {
-        return pending.bytes() + pending.size() * IndexMemory.CHANGE_BYTES;
+        return spilled.isUnfinished() ? Long.MAX_VALUE - 1 : pending.bytes();
+    }
+
+    /** A number that grows while a large revision is being written. Any thread. */
+    public long spilledBatches() {
+        return spilled.batches();
     }
 
     /** Estimates the heap that the index needs. Any thread. */
     public IndexMemory memory() {
-        return new IndexMemory(index);
+        return new IndexMemory(index, compaction.finished());
     }
 
     /** Shows all that was drained to the readers; the batch has been applied. Apply lane. */
@@ -252,6 +261,11 @@ public final class MvccStore implements History {
     @Override
     public List<RevisionChanges> changesSince(long fromRevision, int revisionsMax, int changesMax) {
         return historyReader.changesSince(fromRevision, revisionsMax, changesMax);
+    }
+
+    @Override
+    public ChangeRun changesOf(long revision, int fromSub) {
+        return historyReader.run(revision, fromSub);
     }
 
     @Override
@@ -401,13 +415,20 @@ public final class MvccStore implements History {
         metrics.put(bytes);
     }
 
-    RevisionChanges end(long newRevision, List<Change> changes) {
+    void spill() {
+        spilled.spill(pending, published + 1);
+    }
+
+    /** @param changes all {@code count} of them, or only those after the last {@link #spill} */
+    RevisionChanges end(long newRevision, List<Change> changes, int count) {
         inTransaction = false;
-        if (changes.isEmpty()) {
+        if (count == 0) {
             return null;
         }
         current = newRevision;
-        return new RevisionChanges(newRevision, List.copyOf(changes));
+        return changes.size() == count
+                ? new RevisionChanges(newRevision, List.copyOf(changes))
+                : historyReader.large(newRevision, count);
     }
 
     /**
@@ -416,14 +437,20 @@ public final class MvccStore implements History {
      * @param changesSeen how many changes of {@code revision} itself are seen
      */
     Selection select(
-            KeyInterval interval, long revision, int changesSeen, boolean descending, long limit, int leavesMax) {
+            KeyInterval interval,
+            long revision,
+            int changesSeen,
+            boolean descending,
+            long limit,
+            int leavesMax,
+            RowMeter meter) {
         metrics.search();
         if (interval.isSingle()) {
             Selection selection = new Selection(revision, changesSeen, Math.min(limit, 1), 1);
             index.visitKey(interval.from(), selection);
             return selection;
         }
-        Selection selection = new Selection(revision, changesSeen, limit, leavesMax);
+        Selection selection = new Selection(revision, changesSeen, limit, leavesMax).meteredBy(meter::select);
         if (descending) {
             index.descend(interval.from(), interval.to(), selection::descending);
         } else {
@@ -433,9 +460,9 @@ public final class MvccStore implements History {
     }
 
     /** Finds the first pairs of an interval at a published revision, and counts all of them. */
-    Selection page(KeyInterval interval, long revision, long limit, long since) {
+    Selection page(KeyInterval interval, long revision, long limit, long since, RowMeter meter) {
         metrics.search();
-        return pages.select(interval, revision, limit, since);
+        return pages.select(interval, revision, limit, since, meter::select);
     }
 
     /** Finds the first pairs of an interval. */
@@ -470,19 +497,6 @@ public final class MvccStore implements History {
         requireReadable(revision, since);
         present(row);
         return new PairState(found.main, found.sub, Rows.createRevision(row), Rows.version(row));
-    }
-
-    List<ByteString> keys(KeyInterval interval) {
-        List<ByteString> keys = new ArrayList<>();
-        index.ascend(interval.from(), interval.to(), (leaf, order, from, to) -> {
-            for (int i = from; i < to; i++) {
-                if (!leaf.deleted(order[i])) {
-                    keys.add(leaf.keyBytes(order[i]));
-                }
-            }
-            return true;
-        });
-        return keys;
     }
 
     ContentEpoch epoch() {

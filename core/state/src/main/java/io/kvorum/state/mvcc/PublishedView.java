@@ -44,12 +44,12 @@ final class PublishedView implements ReadView {
     public Selection select(KeyInterval interval, long atRevision, boolean descending, long limit) {
         long at = MvccStore.checkedRevision(atRevision, revision, compactRevision());
         if (!descending && limit < Long.MAX_VALUE && !interval.isSingle() && !interval.isEmpty()) {
-            return store.readable(at, since, () -> store.page(interval, at, limit, since));
+            return store.readable(at, since, () -> store.page(interval, at, limit, since, meter));
         }
         return store.readable(
                 at,
                 since,
-                () -> store.select(interval, at, IndexLeaf.ALL_CHANGES, descending, limit, Integer.MAX_VALUE));
+                () -> store.select(interval, at, IndexLeaf.ALL_CHANGES, descending, limit, Integer.MAX_VALUE, meter));
     }
 
     @Override

@@ -9,20 +9,29 @@ import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.RevisionChanges;
+import io.kvorum.state.mvcc.row.PendingRows;
 import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The changes of one command, which all carry the same revision (R2). Its reads see its own earlier changes and those of
  * every earlier command. There is no way back: what can fail is checked before the first change. Apply lane only; ends
  * with {@link #end()}.
+ *
+ * <p>Deletions that outgrow {@link RevisionChanges#BYTES_MAX} go to the storage at once, and make the revision a large one.
  */
 public final class WriteTransaction implements ReadView {
     private final MvccStore store;
     private final long newRevision;
     private final List<Change> changes = new ArrayList<>(2);
     private final IndexEntry before = new IndexEntry();
+    private int changed;
+
+    /** Estimated heap of the deletions in {@link #changes}. Puts are bounded by the size of the request. */
+    private long deletionBytes;
+
     private boolean ended;
 
     WriteTransaction(MvccStore store, long newRevision) {
@@ -32,7 +41,7 @@ public final class WriteTransaction implements ReadView {
 
     /** How many changes there are so far. */
     public int changed() {
-        return changes.size();
+        return changed;
     }
 
     /** The revision of the changes if there are any. */
@@ -43,7 +52,7 @@ public final class WriteTransaction implements ReadView {
     /** The revision of this transaction's changes if there are any, else the one before it (R3, R20d). */
     @Override
     public long revision() {
-        return changes.isEmpty() ? newRevision - 1 : newRevision;
+        return changed == 0 ? newRevision - 1 : newRevision;
     }
 
     @Override
@@ -60,7 +69,7 @@ public final class WriteTransaction implements ReadView {
     @Override
     public Selection select(KeyInterval interval, long revision, boolean descending, long limit) {
         long at = MvccStore.checkedRevision(revision, revision(), compactRevision());
-        return store.select(interval, at, IndexLeaf.ALL_CHANGES, descending, limit, Integer.MAX_VALUE);
+        return store.select(interval, at, IndexLeaf.ALL_CHANGES, descending, limit, Integer.MAX_VALUE, RowMeter.NONE);
     }
 
     @Override
@@ -98,7 +107,7 @@ public final class WriteTransaction implements ReadView {
      */
     public ByteString put(ByteString key, ByteString value, long lease) {
         requireOpen();
-        int sub = changes.size();
+        int sub = changed++;
         store.index().put(key.toByteArray(), newRevision, sub, before);
         boolean created = before.version == 0;
         long createRevision = created ? newRevision : before.createRevision;
@@ -113,28 +122,40 @@ public final class WriteTransaction implements ReadView {
     /** Removes a key; returns whether it existed. */
     public boolean delete(ByteString key) {
         requireOpen();
-        int sub = changes.size();
-        store.index().delete(key.toByteArray(), newRevision, sub, before);
+        store.index().delete(key.toByteArray(), newRevision, changed, before);
         if (before.version == 0) {
             return false;
         }
         byte[] row = Rows.encodeTombstone(key);
-        store.noteRow(newRevision, sub, row, UnsafeByteOperations.unsafeWrap(row));
+        store.noteRow(newRevision, changed++, row, UnsafeByteOperations.unsafeWrap(row));
         // The row ends with the key. Sharing it saves a copy of every key in a large deletion.
         changes.add(new Change(UnsafeByteOperations.unsafeWrap(row, row.length - key.size(), key.size()), null, false));
+        deletionBytes += PendingRows.CHANGE_BYTES + row.length;
+        if (deletionBytes > RevisionChanges.BYTES_MAX) {
+            store.spill();
+            changes.clear();
+            deletionBytes = 0;
+        }
         return true;
     }
 
-    /** The keys of an interval that exist now, ascending. Does not block. */
-    public List<ByteString> keys(KeyInterval interval) {
-        return store.keys(interval);
+    /** Visits the keys of an interval that exist now, ascending. The action may delete them. */
+    public void forEachKey(KeyInterval interval, Consumer<ByteString> action) {
+        store.index().ascend(interval.from(), interval.to(), (leaf, order, from, to) -> {
+            for (int i = from; i < to; i++) {
+                if (!leaf.deleted(order[i])) {
+                    action.accept(leaf.keyBytes(order[i]));
+                }
+            }
+            return true;
+        });
     }
 
     /** Ends the transaction; returns what it changed, or null for nothing (R3). */
     public RevisionChanges end() {
         requireOpen();
         ended = true;
-        return store.end(newRevision, changes);
+        return store.end(newRevision, changes, changed);
     }
 
     private void requireOpen() {

@@ -52,6 +52,10 @@ public final class EngineRows {
     public static final byte ALARM = 'a';
     public static final byte DOWNGRADE = 'd';
     public static final byte FEATURES = 'f';
+
+    /** Marks a revision that is only partly stored. Such a row is in no snapshot, so it has no {@link RowKind}. */
+    public static final byte UNFINISHED_REVISION = 'u';
+
     public static final byte USER = 'u';
     public static final byte ROLE = 'r';
     public static final byte USER_SWITCH = 's';

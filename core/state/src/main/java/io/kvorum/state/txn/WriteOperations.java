@@ -82,7 +82,7 @@ final class WriteOperations {
             delete(request.getKey());
         } else {
             for (KeyInterval part : empty.add(interval)) {
-                transaction.keys(part).forEach(this::delete);
+                transaction.forEachKey(part, this::delete);
             }
         }
         noteEnd();

@@ -166,6 +166,11 @@ final class WrongStorage implements StorageBackend {
     }
 
     @Override
+    public long heapBytes() {
+        return backend.heapBytes();
+    }
+
+    @Override
     public StorageLimits limits() {
         return backend.limits();
     }

@@ -22,6 +22,12 @@ final class EngineRowFormats {
             return EngineRows.keyspaces().stream()
                     .noneMatch(other -> !other.shape().isFixed() && matches(other, key, value));
         }
+        if (keyspace.equals(EngineRows.CLUSTER)
+                && key.length() == 1 + Long.BYTES
+                && value.isEmpty()
+                && key.get(0) == EngineRows.UNFINISHED_REVISION) {
+            return true;
+        }
         return key.length() <= keyspace.shape().lengthMax()
                 && EngineRows.in(List.of(keyspace)).stream().anyMatch(kind -> kind.hasKey(key))
                 && hasLayout(keyspace, key, value);

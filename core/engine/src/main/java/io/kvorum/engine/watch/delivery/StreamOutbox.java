@@ -5,6 +5,9 @@ import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.stream.StreamBacklog;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The way of one stream's answers from the watch lane to its sink, in order and counted.
@@ -20,6 +23,9 @@ public final class StreamOutbox {
     /** Estimated heap of a response with events, besides the events themselves. */
     private static final int ENVELOPE_BYTES = 256;
 
+    /** A larger block is remembered only weakly, because nothing is charged for it once the sink has taken it. */
+    private static final int REMEMBERED_BYTES_MAX = 4096;
+
     private final Sink<WatchAnswer> sink;
     private final HomeDelivery home;
     private final WatchLimits limits;
@@ -34,7 +40,16 @@ public final class StreamOutbox {
     private volatile int answersMax;
     private volatile boolean roomAwaited;
     private volatile KvorumException end;
-    private EncodedEvents lastBlock;
+    private Object lastBlock;
+
+    /** Whether the last response was a fragment that others follow, and for which watcher. */
+    private boolean fragmenting;
+
+    private long fragmentingId;
+
+    /** Responses without events that wait for the last fragment, because etcd's client loses the fragments before any other response. */
+    private final List<WatchAnswer> held = new ArrayList<>(0);
+
     private boolean outOfMemory;
 
     /** Written by tasks of the home executor. */
@@ -78,14 +93,23 @@ public final class StreamOutbox {
         return end == null && underWay() < answersMax && bytesUnderWay() < limits.answerBytesMax();
     }
 
+    /** Watch lane: whether events of this watcher must wait for the last fragment of another. */
+    public boolean isReservedForOther(long watchId) {
+        return fragmenting && watchId != fragmentingId;
+    }
+
+    private boolean isLastBlock(EncodedEvents events) {
+        return events == (lastBlock instanceof WeakReference<?> weak ? weak.get() : lastBlock);
+    }
+
     /** Watch lane: takes the memory for events that are submitted next; false if all streams together have too many. */
     public boolean reserve(EncodedEvents events, boolean inParts) {
-        return events == lastBlock && !inParts || memory.take(events.block().size(), bytesUnderWay() + envelopeBytes);
+        return isLastBlock(events) && !inParts || memory.take(events.block().size(), bytesUnderWay() + envelopeBytes);
     }
 
     /** Watch lane: whether the client reads nothing of what acknowledges its requests. */
     public boolean overdrawn() {
-        return outOfMemory || underWay() >= answersMax + limits.unansweredMax();
+        return outOfMemory || underWay() + held.size() >= answersMax + limits.unansweredMax();
     }
 
     private long underWay() {
@@ -98,12 +122,29 @@ public final class StreamOutbox {
 
     /** Watch lane: hands over an answer. A block that comes several times in a row is held once, so it counts once. */
     public void submit(WatchAnswer answer) {
-        EncodedEvents block = answer.events();
-        int charge = block == lastBlock ? 0 : block.block().size();
-        lastBlock = block;
         // Events are not part of the backlog: a stream that is catching up must still be able to cancel its watchers.
-        if (block.isEmpty() && !backlog.add(CONTROL_BYTES)) {
+        if (answer.events().isEmpty() && !backlog.add(CONTROL_BYTES)) {
             outOfMemory = true;
+        }
+        if (isReservedForOther(answer.watchId())) {
+            held.add(answer);
+            return;
+        }
+        pass(answer);
+        fragmenting = answer.fragment();
+        fragmentingId = answer.watchId();
+        if (!fragmenting && !held.isEmpty()) {
+            held.forEach(this::pass);
+            held.clear();
+        }
+    }
+
+    private void pass(WatchAnswer answer) {
+        EncodedEvents block = answer.events();
+        int charge = 0;
+        if (!isLastBlock(block)) {
+            charge = block.block().size();
+            lastBlock = charge > REMEMBERED_BYTES_MAX ? new WeakReference<>(block) : block;
         }
         submitted++;
         submittedBytes += charge;

@@ -67,6 +67,6 @@ public record WatchLimits(
                 answerBytesMax,
                 clientMemoryBytes / 4,
                 clientMemoryBytes / 4,
-                catchUpBytesMax);
+                (int) Math.min(catchUpBytesMax, clientMemoryBytes / 8));
     }
 }

@@ -15,12 +15,16 @@ import java.util.List;
  * thread.
  */
 public final class RevisionEncoder {
+    /** A few changes can have previous values of any size, so no more are loaded once they reach this. */
+    private static final long PREVIOUS_BYTES_MAX = RevisionChanges.BYTES_MAX;
+
     private final RevisionChanges revision;
     private final History history;
     private final ByteString[][] events = new ByteString[2][];
     private final EncodedEvents[][] singles = new EncodedEvents[2][];
     private final EncodedEvents[] wholes = new EncodedEvents[EventForm.COUNT];
     private byte[][] keys;
+    private long previousBytes;
 
     public RevisionEncoder(RevisionChanges revision, History history) {
         this.revision = revision;
@@ -49,7 +53,12 @@ public final class RevisionEncoder {
         return keys[index];
     }
 
-    /** One event; may read the pair before from the disk. */
+    /** The size of the previous values that were loaded. */
+    public long previousBytes() {
+        return previousBytes;
+    }
+
+    /** One event; may read the pair before from the disk. Null if that is needed, and too many have been read. */
     public ByteString event(int index, boolean withPrevious) {
         int column = withPrevious ? 1 : 0;
         if (events[column] == null) {
@@ -58,22 +67,34 @@ public final class RevisionEncoder {
         ByteString event = events[column][index];
         if (event == null) {
             Change change = change(index);
-            ByteString previous =
-                    withPrevious && !change.created() ? history.rowAt(change.key(), revision() - 1) : null;
-            event = change.isDeletion()
-                    ? Events.delete(change.key(), revision(), previous)
-                    : Events.put(change.row(), previous);
+            if (withPrevious && !change.created() && previousBytes >= PREVIOUS_BYTES_MAX) {
+                return null;
+            }
+            ByteString previous = withPrevious ? previous(history, change, revision()) : null;
+            previousBytes += previous == null ? 0 : previous.size();
+            event = encode(change, revision(), previous);
             events[column][index] = event;
         }
         return event;
     }
 
+    /** The pair before a change, or null (R174). May block for the disk. */
+    public static ByteString previous(History history, Change change, long revision) {
+        return change.created() ? null : history.rowAt(change.key(), revision - 1);
+    }
+
+    /** @param previous null for none */
+    public static ByteString encode(Change change, long revision, ByteString previous) {
+        return change.isDeletion()
+                ? Events.delete(change.key(), revision, previous)
+                : Events.put(change.row(), previous);
+    }
+
     /**
-     * The block for a watcher.
+     * The block for a watcher; null if one of its events is.
      *
      * @param matches places of the changes in its interval, ascending
      * @param matchCount how many of them count
-     * @throws io.kvorum.api.error.KvorumException if the block is longer than gRPC can carry
      */
     public EncodedEvents block(int[] matches, int matchCount, int form) {
         if (matchCount == 1) {
@@ -88,7 +109,11 @@ public final class RevisionEncoder {
         List<ByteString> kept = new ArrayList<>(matchCount);
         for (int i = 0; i < matchCount; i++) {
             if (!EventForm.drops(form, change(matches[i]))) {
-                kept.add(event(matches[i], EventForm.withPrevious(form)));
+                ByteString event = event(matches[i], EventForm.withPrevious(form));
+                if (event == null) {
+                    return null;
+                }
+                kept.add(event);
             }
         }
         EncodedEvents block = EncodedEvents.of(kept);
@@ -104,7 +129,8 @@ public final class RevisionEncoder {
             singles[column] = new EncodedEvents[count()];
         }
         if (singles[column][index] == null) {
-            singles[column][index] = EncodedEvents.of(List.of(event(index, withPrevious)));
+            ByteString event = event(index, withPrevious);
+            singles[column][index] = event == null ? null : EncodedEvents.of(List.of(event));
         }
         return singles[column][index];
     }

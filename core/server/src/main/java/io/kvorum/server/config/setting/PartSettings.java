@@ -36,18 +36,28 @@ public final class PartSettings {
             "",
             "Plug-in directory, which holds jars or directories of jars. Empty means plugins/ in the"
                     + " server's installation.");
+    private static final long MEMORY_BUDGET_LEAST = 32L << 20;
+
+    public static final ConfigKey<Long> MEMORY_BUDGET_BYTES = ConfigKey.bytes(
+                    "memory-budget-bytes",
+                    0,
+                    0,
+                    1L << 40,
+                    "Heap that a member may use when it shares the JVM with an application. Defaults that are a part of the heap"
+                            + " are that part of this budget instead; 0 means the whole heap.")
+            .withCheck(bytes -> bytes == 0 || bytes >= MEMORY_BUDGET_LEAST, "must be 0 or at least 32m");
+
     public static final ConfigKey<Long> ROW_CACHE_BYTES = ConfigKey.heapBytes(
             "row-cache-bytes", 32L << 20, 8, 0, 1L << 40, "Size of the cache for recently read or written values");
 
-    /** Another third of the heap is needed for a large deletion, or for the second index while a snapshot is installed. */
+    /** Another third of the heap is needed for the second index while a snapshot is installed. */
     public static final ConfigKey<Long> STATE_MEMORY_BYTES = ConfigKey.heapBytes(
             "state-memory-bytes",
             1L << 40,
             3,
             1L << 20,
             1L << 40,
-            "Memory limit for the key index, leases and users, above which writes that add to them are rejected; one deletion may"
-                    + " use the same amount in addition");
+            "Memory limit for the key index, leases, users and an in-memory storage, above which writes that add to them are rejected");
 
     public static final ConfigKey<Long> INDEX_CHECKPOINT_BYTES = ConfigKey.bytes(
             "index-checkpoint-bytes",
@@ -92,6 +102,12 @@ public final class PartSettings {
 
     private PartSettings() {}
 
+    /** The heap from which a member's limits follow, for a value of {@link #MEMORY_BUDGET_BYTES}. */
+    public static long heapBytes(long budget) {
+        long heap = Runtime.getRuntime().maxMemory();
+        return budget == 0 ? heap : Math.min(budget, heap);
+    }
+
     static List<Setting> all() {
         return List.of(
                 Setting.active(PARTS, CONSENSUS),
@@ -104,6 +120,7 @@ public final class PartSettings {
                 Setting.active(PARTS, EXPORTERS),
                 Setting.active(PARTS, EXPORT_HISTORY_BYTES),
                 Setting.active(PARTS, PLUGIN_DIR),
+                Setting.active(PARTS, MEMORY_BUDGET_BYTES),
                 Setting.active(PARTS, ROW_CACHE_BYTES),
                 Setting.active(PARTS, STATE_MEMORY_BYTES),
                 Setting.active(PARTS, INDEX_CHECKPOINT_BYTES),

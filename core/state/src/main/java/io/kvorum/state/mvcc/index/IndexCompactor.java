@@ -75,9 +75,13 @@ public final class IndexCompactor {
     /** Drops old revisions of an entry; returns whether the entry itself stays. */
     private boolean keeps(IndexLeaf leaf, int slot) {
         boolean newestCounts = leaf.main(slot) <= revision;
+        if (newestCounts && leaf.deletedPut(slot) != DeletedPut.NONE) {
+            leaf.chainDeletedPut(slot);
+        }
         RevisionChain chain = leaf.chain(slot);
         if (chain != null) {
-            drop(chain, newestCounts);
+            long put = leaf.deletedPut(slot);
+            drop(chain, put == DeletedPut.NONE ? newestCounts : DeletedPut.main(put) <= revision);
             if (!chain.isEmpty()) {
                 return true;
             }

@@ -67,7 +67,7 @@ public final class IndexLeaf extends IndexNode {
     /** Slots in the order of their keys; its length is the number of entries. Never changed, only replaced. */
     private byte[] order;
 
-    /** A version of 0 is a deletion. */
+    /** A version of 0 is a deletion, which has a {@link DeletedPut} in place of the create revision. */
     private PackedRevisions revisions;
 
     /** Older revisions by slot; null if no entry has any. */
@@ -160,8 +160,16 @@ public final class IndexLeaf extends IndexNode {
         if (found.main < revision || found.main == revision && found.sub < changesSeen) {
             return found.version != 0;
         }
+        long put = found.version == 0 ? found.createRevision : DeletedPut.NONE;
         found.createRevision = 0;
         found.version = 0;
+        if (put != DeletedPut.NONE) {
+            found.main = DeletedPut.main(put);
+            found.sub = DeletedPut.sub(put);
+            if (found.main < revision || found.main == revision && found.sub < changesSeen) {
+                return true;
+            }
+        }
         return chain != null && chain.find(revision, changesSeen, found);
     }
 
@@ -205,6 +213,17 @@ public final class IndexLeaf extends IndexNode {
             bytes += Integer.BYTES + (chain == null ? 0 : chain.heapBytes());
         }
         return bytes;
+    }
+
+    /** About how many keys were deleted at or before a revision. Any thread. */
+    int deletedUpTo(long revision) {
+        int size = size();
+        PackedRevisions seen = revisions;
+        int count = 0;
+        for (int slot = 0; live < size && slot < size; slot++) {
+            count += seen.version(slot) == 0 && seen.main(slot) <= revision ? 1 : 0;
+        }
+        return count;
     }
 
     private int evenStamp() {
@@ -315,6 +334,10 @@ public final class IndexLeaf extends IndexNode {
         return version(slot) == 0;
     }
 
+    long deletedPut(int slot) {
+        return DeletedPut.in(revisions, slot);
+    }
+
     RevisionChain chain(int slot) {
         return chains == null ? null : chains[slot];
     }
@@ -332,13 +355,33 @@ public final class IndexLeaf extends IndexNode {
         return start(order.length) + (order.length - 1) * prefixLength;
     }
 
-    /** Sets the newest revision of an entry; the one before goes into the chain. */
+    /** Sets the newest revision of an entry; the one before goes into the chain, unless it becomes the {@link DeletedPut}. */
     void change(int slot, long main, int sub, long createRevision, long version) {
+        long put = version == 0 && !deleted(slot) ? DeletedPut.of(main(slot), sub(slot)) : DeletedPut.NONE;
+        if (put != DeletedPut.NONE) {
+            replace(slot, chain(slot), main, sub, put, 0);
+        } else {
+            RevisionChain longer = RevisionChain.extend(olderRevisions(slot), main(slot), sub(slot), deleted(slot));
+            replace(slot, longer, main, sub, createRevision, version);
+        }
+    }
+
+    /** Moves the {@link DeletedPut} of an entry into its chain. */
+    void chainDeletedPut(int slot) {
+        replace(slot, olderRevisions(slot), main(slot), sub(slot), DeletedPut.NONE, 0);
+    }
+
+    /** Appends the {@link DeletedPut}, if there is one, to the chain; the result must be stored. */
+    private RevisionChain olderRevisions(int slot) {
+        long put = deletedPut(slot);
+        return put == DeletedPut.NONE
+                ? chain(slot)
+                : RevisionChain.extend(chain(slot), DeletedPut.main(put), DeletedPut.sub(put), false);
+    }
+
+    private void replace(int slot, RevisionChain longer, long main, int sub, long createRevision, long version) {
         RevisionChain chain = chain(slot);
-        RevisionChain longer = chain == null
-                ? RevisionChain.of(main(slot), sub(slot), deleted(slot))
-                : chain.append(main(slot), sub(slot), deleted(slot));
-        RevisionChain[] newChains = chains == null ? new RevisionChain[capacity()] : chains;
+        RevisionChain[] newChains = chains == null && longer != null ? new RevisionChain[capacity()] : chains;
         PackedRevisions fitting = revisions.withRoomFor(order.length, main, sub, createRevision, version);
         int change = (version == 0 ? 0 : 1) - (deleted(slot) ? 0 : 1);
         open();

@@ -197,10 +197,11 @@ public final class KeyIndex {
         }
         noteChange();
         live += (version == 0 ? 0 : 1) - (slot < 0 || leaf.deleted(slot) ? 0 : 1);
+        long created = version == 0 ? DeletedPut.NONE : createRevision;
         if (slot < 0) {
-            insert(leaf, -1 - slot, key, main, sub, createRevision, version);
+            insert(leaf, -1 - slot, key, main, sub, created, version);
         } else {
-            leaf.change(slot, main, sub, createRevision, version);
+            leaf.change(slot, main, sub, created, version);
         }
     }
 

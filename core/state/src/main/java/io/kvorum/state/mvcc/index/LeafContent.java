@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of an {@link IndexLeaf} at one moment, and their form in a checkpoint. Arrays are stored as they are in memory, so reading a
- * leaf compares no keys.
+ * leaf compares no keys. Only a {@link DeletedPut} is stored differently, as the last of its key's older revisions.
  *
  * <p>{@code keys}, {@code ends} and {@code chains} are shared with the leaf, whose writer may append to them. Appended data is ignored: it
  * lies beyond the slots of {@code order}, or is not older than {@code revisions}.
@@ -36,7 +36,7 @@ record LeafContent(
         }
         out.writeUInt32NoTag(prefixLength);
         out.writeUInt32NoTag(width);
-        revisions.writeTo(out);
+        withoutDeletedPuts().writeTo(out);
         out.writeBoolNoTag(ends != null);
         int keysEnd = prefixLength + order.length * width;
         for (int slot = 0; ends != null && slot < order.length; slot++) {
@@ -45,26 +45,57 @@ record LeafContent(
         }
         out.writeUInt32NoTag(keysEnd);
         out.writeRawBytes(keys, 0, keysEnd);
-        out.writeBoolNoTag(chains != null);
-        for (int slot = 0; chains != null && slot < order.length; slot++) {
-            if (chains[slot] != null) {
-                writeChain(chains[slot], revisions.main(slot), revisions.sub(slot), out);
-            }
-            out.writeUInt32NoTag(0);
+        boolean hasOlder = chains != null || live < order.length;
+        out.writeBoolNoTag(hasOlder);
+        for (int slot = 0; hasOlder && slot < order.length; slot++) {
+            writeOlderRevisions(slot, out);
         }
     }
 
-    private static void writeChain(RevisionChain chain, long newestMain, int newestSub, CodedOutputStream out)
-            throws IOException {
-        long previous = 0;
-        for (RevisionChain block : chain.blocks()) {
-            for (int i = block.first(); i < block.end() && block.isSeen(i, newestMain, newestSub); i++) {
-                out.writeUInt32NoTag(block.deleted(i) ? DELETION : PUT);
-                out.writeUInt64NoTag(block.main(i) - previous);
-                out.writeUInt32NoTag(block.sub(i));
-                previous = block.main(i);
+    private PackedRevisions withoutDeletedPuts() {
+        if (live == order.length) {
+            return revisions;
+        }
+        PackedRevisions plain = revisions.withCapacity(revisions.capacity());
+        for (int slot = 0; slot < order.length; slot++) {
+            if (revisions.version(slot) == 0) {
+                plain = withDeletedPut(plain, order.length, slot, DeletedPut.NONE);
             }
         }
+        return plain;
+    }
+
+    private static PackedRevisions withDeletedPut(PackedRevisions revisions, int size, int slot, long put) {
+        long main = revisions.main(slot);
+        int sub = revisions.sub(slot);
+        PackedRevisions fitting = revisions.withRoomFor(size, main, sub, put, 0);
+        fitting.set(slot, main, sub, put, 0);
+        return fitting;
+    }
+
+    private void writeOlderRevisions(int slot, CodedOutputStream out) throws IOException {
+        long put = DeletedPut.in(revisions, slot);
+        long endMain = put == DeletedPut.NONE ? revisions.main(slot) : DeletedPut.main(put);
+        int endSub = put == DeletedPut.NONE ? revisions.sub(slot) : DeletedPut.sub(put);
+        long previous = 0;
+        if (chains != null && chains[slot] != null) {
+            for (RevisionChain block : chains[slot].blocks()) {
+                for (int i = block.first(); i < block.end() && block.isSeen(i, endMain, endSub); i++) {
+                    writeRevision(block.deleted(i) ? DELETION : PUT, block.main(i) - previous, block.sub(i), out);
+                    previous = block.main(i);
+                }
+            }
+        }
+        if (put != DeletedPut.NONE) {
+            writeRevision(PUT, endMain - previous, endSub, out);
+        }
+        out.writeUInt32NoTag(0);
+    }
+
+    private static void writeRevision(int kind, long distance, int sub, CodedOutputStream out) throws IOException {
+        out.writeUInt32NoTag(kind);
+        out.writeUInt64NoTag(distance);
+        out.writeUInt32NoTag(sub);
     }
 
     static IndexLeaf readLeaf(CodedInputStream in) throws IOException {
@@ -78,23 +109,29 @@ record LeafContent(
             ends[slot] = in.readUInt32();
         }
         byte[] keys = in.readByteArray();
-        RevisionChain[] chains = in.readBool() ? new RevisionChain[revisions.capacity()] : null;
-        for (int slot = 0; chains != null && slot < size; slot++) {
-            chains[slot] = readChain(in);
+        boolean hasOlder = in.readBool();
+        RevisionChain[] chains = null;
+        for (int slot = 0; hasOlder && slot < size; slot++) {
+            RevisionChain chain = null;
+            long main = 0;
+            for (int kind = in.readUInt32(); kind != 0; ) {
+                main += in.readUInt64();
+                int sub = in.readUInt32();
+                boolean deleted = kind == DELETION;
+                kind = in.readUInt32();
+                boolean isDeletedPut = kind == 0 && !deleted && revisions.version(slot) == 0;
+                long put = isDeletedPut ? DeletedPut.of(main, sub) : DeletedPut.NONE;
+                if (put == DeletedPut.NONE) {
+                    chain = RevisionChain.extend(chain, main, sub, deleted);
+                } else {
+                    revisions = withDeletedPut(revisions, size, slot, put);
+                }
+            }
+            if (chain != null) {
+                chains = chains == null ? new RevisionChain[revisions.capacity()] : chains;
+                chains[slot] = chain;
+            }
         }
         return new IndexLeaf(order, keys, prefixLength, ends, width, revisions, chains);
-    }
-
-    private static @Nullable RevisionChain readChain(CodedInputStream in) throws IOException {
-        RevisionChain chain = null;
-        long main = 0;
-        for (int kind = in.readUInt32(); kind != 0; kind = in.readUInt32()) {
-            main += in.readUInt64();
-            int sub = in.readUInt32();
-            chain = chain == null
-                    ? RevisionChain.of(main, sub, kind == DELETION)
-                    : chain.append(main, sub, kind == DELETION);
-        }
-        return chain;
     }
 }

@@ -58,9 +58,9 @@ final class PackedBranch {
     }
 
     /** The estimate of {@link IndexMemory} for the unpacked branch. */
-    long unpackedBytes() {
+    long unpackedBytes(IndexMemory memory) {
         if (unpackedBytes == 0) {
-            unpackedBytes = IndexMemory.measure(unpack(), true);
+            unpackedBytes = memory.measure(unpack(), true);
         }
         return unpackedBytes;
     }

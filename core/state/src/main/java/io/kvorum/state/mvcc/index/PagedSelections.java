@@ -3,6 +3,7 @@ package io.kvorum.state.mvcc.index;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,14 +43,14 @@ public final class PagedSelections {
      *
      * @param epoch the reader's epoch, which changes when a snapshot replaces the rows
      */
-    public Selection select(KeyInterval page, long revision, long limit, long epoch) {
+    public Selection select(KeyInterval page, long revision, long limit, long epoch, LongConsumer meter) {
         Count earlier = takeNearest(page, revision, epoch);
         Selection selection;
         if (earlier == null) {
-            selection = new Selection(revision, limit, Integer.MAX_VALUE);
+            selection = new Selection(revision, limit, Integer.MAX_VALUE).meteredBy(meter);
             index.ascend(page.from(), page.to(), selection::ascending);
         } else {
-            selection = continueAfter(earlier, page, limit);
+            selection = continueAfter(earlier, page, limit, meter);
         }
         int keyBytes = page.from().length + (page.to() == null ? 0 : page.to().length);
         if (selection.count() - selection.size() >= KEYS_MIN && keyBytes <= KEY_BYTES_MAX) {
@@ -58,10 +59,10 @@ public final class PagedSelections {
         return selection;
     }
 
-    private Selection continueAfter(Count earlier, KeyInterval page, long limit) {
+    private Selection continueAfter(Count earlier, KeyInterval page, long limit, LongConsumer meter) {
         Selection skipped = new Selection(earlier.revision, 0, Integer.MAX_VALUE);
         index.ascend(earlier.interval.from(), page.from(), skipped::ascending);
-        Selection selection = new Selection(earlier.revision, limit, Integer.MAX_VALUE);
+        Selection selection = new Selection(earlier.revision, limit, Integer.MAX_VALUE).meteredBy(meter);
         index.ascend(page.from(), page.to(), selection::first);
         selection.deriveCount(earlier.keys, skipped);
         return selection;

@@ -35,8 +35,11 @@ final class RevisionChain {
         this.older = older;
     }
 
-    static RevisionChain of(long main, int sub, boolean deleted) {
-        return new RevisionChain(new long[] {main, packed(sub, deleted)}, 0, 1, null);
+    /** Like {@link #append}, for a chain that may be null. */
+    static RevisionChain extend(RevisionChain chain, long main, int sub, boolean deleted) {
+        return chain == null
+                ? new RevisionChain(new long[] {main, packed(sub, deleted)}, 0, 1, null)
+                : chain.append(main, sub, deleted);
     }
 
     /** Adds the next newer revision; returns the chain to use from now on, which may be another one. Writer only. */

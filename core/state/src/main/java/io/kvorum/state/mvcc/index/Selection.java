@@ -1,12 +1,16 @@
 package io.kvorum.state.mvcc.index;
 
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * The pairs that a read found in the index: where their rows are, in the order of the read. One thread.
  */
 public final class Selection {
     private static final int CAPACITY_MIN = 16;
+
+    /** The arrays' heap for each pair, including the array that is being replaced while they grow. */
+    private static final long PAIR_BYTES = 24;
 
     private final long revision;
     private final int changesSeen;
@@ -19,7 +23,7 @@ public final class Selection {
     private IndexLeaf[] leaves;
     private int[] slots;
     private int leavesSeen;
-
+    private LongConsumer beforeGrowing = bytes -> {};
     private final FoundRevision found = new FoundRevision();
 
     public Selection(long revision, long limit, int leavesMax) {
@@ -37,6 +41,12 @@ public final class Selection {
         subs = new int[capacity];
         leaves = new IndexLeaf[capacity];
         slots = new int[capacity];
+    }
+
+    /** Tells a meter how many bytes the selection needs in all, before it takes them. The meter may throw. */
+    public Selection meteredBy(LongConsumer meter) {
+        beforeGrowing = meter;
+        return this;
     }
 
     /** As of which revision the pairs are. */
@@ -169,6 +179,7 @@ public final class Selection {
 
     private void grow() {
         int capacity = Math.max(CAPACITY_MIN, 2 * size);
+        beforeGrowing.accept(PAIR_BYTES * capacity);
         mains = Arrays.copyOf(mains, capacity);
         subs = Arrays.copyOf(subs, capacity);
         leaves = Arrays.copyOf(leaves, capacity);

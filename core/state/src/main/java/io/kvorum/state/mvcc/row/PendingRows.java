@@ -10,6 +10,9 @@ import java.util.List;
 
 /** Rows that are written but not yet in the storage, in the order of their revisions. Apply lane only. */
 public final class PendingRows {
+    /** The objects that carry one change to the storage and to watchers, without its row. */
+    public static final long CHANGE_BYTES = 400;
+
     private final List<byte[]> rows = new ArrayList<>();
     private final List<ByteString> shared = new ArrayList<>();
     private long[] mains = new long[64];
@@ -26,7 +29,7 @@ public final class PendingRows {
         mains[size] = main;
         subs[size] = sub;
         rows.add(row);
-        bytes += row.length;
+        bytes += CHANGE_BYTES + row.length;
         shared.add(view);
         return view;
     }
@@ -67,10 +70,7 @@ public final class PendingRows {
         bytes = 0;
     }
 
-    public int size() {
-        return rows.size();
-    }
-
+    /** Estimated heap of the changes. */
     public long bytes() {
         return bytes;
     }

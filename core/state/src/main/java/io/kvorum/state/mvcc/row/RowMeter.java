@@ -16,4 +16,7 @@ public interface RowMeter {
 
     /** A row of this length was collected. */
     void add(int bytes);
+
+    /** The list of the selected keys is about to take so many bytes in all. What is counted for their rows later covers it. */
+    default void select(long bytes) {}
 }

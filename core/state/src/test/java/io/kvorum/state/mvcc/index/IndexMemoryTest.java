@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** The heap that a key takes decides how many keys a member can have; docs/operations.md has these figures. */
-final class IndexMemoryTest {
+public final class IndexMemoryTest {
     private static final int KEYS = 500_000;
     private static final HexFormat HEX = HexFormat.of();
 
@@ -46,7 +46,7 @@ final class IndexMemoryTest {
         return taken / KEYS;
     }
 
-    private static long liveHeap() {
+    public static long liveHeap() {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         // The serial collector leaves some dead objects in place, except at every fourth full collection.
         long least = Long.MAX_VALUE;

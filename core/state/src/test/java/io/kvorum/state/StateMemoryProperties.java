@@ -2,12 +2,14 @@ package io.kvorum.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.mvcc.HeapStorage;
 import io.kvorum.state.mvcc.index.IndexMemoryTest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 import net.jqwik.api.ForAll;
@@ -33,12 +35,7 @@ final class StateMemoryProperties {
         int keys = 10_000_000 / (100 + prefix.length() + randomBytes);
         IntFunction<String> key = number -> prefix + randomText(number, randomBytes) + number;
 
-        ReplicatedState state = ReplicatedState.open(new StorageDecorator(new HeapStorage()) {
-            @Override
-            public void apply(WriteBatch batch) {
-                // Rows are on a disk in a member.
-            }
-        });
+        ReplicatedState state = withoutRows();
         long before = IndexMemoryTest.liveHeap();
         for (int version = 0; version < versions; version++) {
             Entries.fill(state, keys, key, leased);
@@ -56,6 +53,27 @@ final class StateMemoryProperties {
                         "%d keys with a prefix of %d and %d random bytes, leased: %s, versions: %d, deleted: %s; measured: %d",
                         keys, prefix.length(), randomBytes, leased, versions, deleted, measured)
                 .isBetween(1 / FACTOR_MAX, FACTOR_MAX);
+    }
+
+    /** A member has its rows on a disk, and in a cache that has a limit of its own. */
+    private static ReplicatedState withoutRows() {
+        StorageBackend discarding = new StorageDecorator(new HeapStorage()) {
+            @Override
+            public void apply(WriteBatch batch) {
+                // No request of the test reads a row.
+            }
+        };
+        StateContext usual = StateContext.alone();
+        return new ReplicatedState(
+                ReplicatedState.marked(discarding, List.of()),
+                new StateContext(
+                        usual.metrics(),
+                        usual.header(),
+                        0,
+                        usual.leases(),
+                        usual.tokens(),
+                        usual.further(),
+                        usual.checkpoint()));
     }
 
     private static String randomText(int seed, int length) {

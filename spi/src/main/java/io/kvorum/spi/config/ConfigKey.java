@@ -127,7 +127,8 @@ public final class ConfigKey<T> {
      */
     public static ConfigKey<Long> heapBytes(
             String name, long defaultMost, int heapParts, long minimum, long maximum, String doc) {
-        LongFunction<Long> share = heap -> Math.min(defaultMost, Math.max(minimum, heap / heapParts));
+        LongFunction<Long> share = heap ->
+                heap == Long.MAX_VALUE ? defaultMost : Math.min(defaultMost, Math.max(minimum, heap / heapParts));
         String sentence = doc + "; by default at most 1/" + heapParts + " of the heap";
         ConfigKey<Long> key = bytes(name, defaultMost, minimum, maximum, sentence);
         return new ConfigKey<>(
@@ -244,7 +245,7 @@ public final class ConfigKey<T> {
         return defaultFor(Long.MAX_VALUE);
     }
 
-    /** The same for a member that may use so many bytes of heap; it differs only for a key from {@link #heapBytes}. */
+    /** The same for a member that may use so many bytes of heap, or {@link Long#MAX_VALUE} for any; see {@link #heapBytes}. */
     public Optional<T> defaultFor(long heapBytes) {
         return traits.required ? Optional.empty() : Optional.of(defaultForHeap.apply(heapBytes));
     }

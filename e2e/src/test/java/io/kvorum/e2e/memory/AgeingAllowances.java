@@ -23,6 +23,8 @@ final class AgeingAllowances {
             new Allowance(".*lease\\.TimedLease", 1_024, 0),
             // A cache of at most 10,000 verified passwords.
             new Allowance(".*KnownPasswords\\$Known", 0, 6),
+            // A thread-local value of each closed log segment, until the JDK expunges stale entries.
+            new Allowance("net\\.openhft\\.chronicle\\.threads\\.YieldingPauser", 100, 0),
             // As in etcd, the ID of a removed member and its nine time series stay.
             new Allowance(
                     ".*(spi\\.MemberId|ClusterMeters\\$\\$Lambda.*|runtime\\.(LabelSet|BucketCounts|MeterFamily.*))",

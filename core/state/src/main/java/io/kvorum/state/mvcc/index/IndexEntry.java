@@ -19,7 +19,7 @@ public final class IndexEntry {
     void set(IndexLeaf leaf, int slot) {
         main = leaf.main(slot);
         sub = leaf.sub(slot);
-        createRevision = leaf.createRevision(slot);
+        createRevision = leaf.deleted(slot) ? 0 : leaf.createRevision(slot);
         version = leaf.version(slot);
     }
 }

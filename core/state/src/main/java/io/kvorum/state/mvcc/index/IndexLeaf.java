@@ -157,10 +157,14 @@ public final class IndexLeaf extends IndexNode {
             RevisionChain[] someChains = chains;
             chain = someChains == null ? null : someChains[slot];
         } while (hasMoved(before));
+        long put = DeletedPut.NONE;
+        if (found.version == 0) {
+            put = found.createRevision;
+            found.createRevision = 0;
+        }
         if (found.main < revision || found.main == revision && found.sub < changesSeen) {
             return found.version != 0;
         }
-        long put = found.version == 0 ? found.createRevision : DeletedPut.NONE;
         found.createRevision = 0;
         found.version = 0;
         if (put != DeletedPut.NONE) {

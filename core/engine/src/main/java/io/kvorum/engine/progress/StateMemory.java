@@ -85,7 +85,7 @@ public final class StateMemory implements Component {
     /** Counts a request's growth until it is {@linkplain #release released}; false if the requests before it may fill the state. */
     public boolean tryAdmit(long bytes) {
         long before = admitted.getAndAdd(bytes);
-        if (before > 0 && before + bytes() >= limit.bytes() + limit.bytes() / OVERSHOOT_PARTS) {
+        if (before > 0 && before + bytes() - limit.bytes() / OVERSHOOT_PARTS >= limit.bytes()) {
             release(bytes);
             return false;
         }

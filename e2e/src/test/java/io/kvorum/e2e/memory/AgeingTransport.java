@@ -47,7 +47,7 @@ sealed interface AgeingTransport {
         return true;
     }
 
-    /** @param client a connection that outlives the calls */
+    /** gRPC, on a connection that outlives the calls unless they lose it. */
     record Grpc(String endpoint, GrpcClient client) implements AgeingTransport {
         @Override
         public String call(Rpc<?, ?, ?> rpc, Message request, String token, Ending ending) {

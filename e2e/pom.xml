@@ -16,6 +16,8 @@
   <properties>
     <kvorum.failures.long>false</kvorum.failures.long>
     <kvorum.packages>false</kvorum.packages>
+    <!-- Building the startup cache takes a minute, which pays only if many servers start -->
+    <kvorum.e2e.prepare>false</kvorum.e2e.prepare>
     <!-- Where the *IT classes keep their data. CI names a tmpfs, so that one class does not wait for the syncs of another -->
     <kvorum.e2e.tmpdir>${java.io.tmpdir}</kvorum.e2e.tmpdir>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -340,6 +342,7 @@
             <maven.local.repository>${settings.localRepository}</maven.local.repository>
             <kvorum.failures.long>${kvorum.failures.long}</kvorum.failures.long>
             <kvorum.packages>${kvorum.packages}</kvorum.packages>
+            <kvorum.e2e.prepare>${kvorum.e2e.prepare}</kvorum.e2e.prepare>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -353,6 +356,7 @@
       <properties>
         <kvorum.failures.long>true</kvorum.failures.long>
         <kvorum.e2e.forks>3</kvorum.e2e.forks>
+        <kvorum.e2e.prepare>true</kvorum.e2e.prepare>
       </properties>
     </profile>
     <!-- See the root POM -->
@@ -361,6 +365,7 @@
       <properties>
         <kvorum.failures.long>true</kvorum.failures.long>
         <kvorum.e2e.forks>3</kvorum.e2e.forks>
+        <kvorum.e2e.prepare>true</kvorum.e2e.prepare>
       </properties>
     </profile>
     <!-- The long form of FailuresIT: real members killed, paused, cut off, replaced, again and again -->

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * revision, and history has neither gap nor repetition. The number of rounds comes from system property
  * {@code kvorum.kill.rounds}, the seed from {@code kvorum.kill.seed}.
  */
-@Tag("smoke")
 public class KillIT {
     private static final long LEASE = 77;
     private static final int LEASE_SECONDS = 3_600;

@@ -34,11 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One member has a disk or network problem, in virtual time. */
+@Tag("slow")
 final class ProgressSimulationTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -10,10 +10,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** For each rule of consensus in clusters: Raft with a flaw that breaks it fails the rule's test. */
+@Tag("slow")
 class WrongClusterConsensusTest {
     /** A wrong part, and the test of the contract that it must fail. */
     private record Case(Class<? extends WrongRaft> wrong, String test) {}

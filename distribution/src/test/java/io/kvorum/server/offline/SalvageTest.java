@@ -28,10 +28,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data directories are damaged; what is rescued was there, what is missing is listed, and the damaged files stay as they are. */
+@Tag("slow")
 final class SalvageTest {
     private static final int ROUNDS = Integer.getInteger("kvorum.damage.rounds", 12);
     private static final long COMPACTED = 50;

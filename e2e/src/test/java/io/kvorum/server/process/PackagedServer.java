@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The unpacked archive that this build has made, prepared for fast starts when the first server of a test run wants it. */
+/** The unpacked archive that this build has made, prepared for fast starts before the first server of a long test run. */
 public final class PackagedServer {
 
     /** The version of this build, from the root POM. */
@@ -77,7 +77,7 @@ public final class PackagedServer {
         if (!Files.isDirectory(HOME.resolve("lib"))) {
             return Optional.empty();
         }
-        if (!prepared) {
+        if (!prepared && Boolean.getBoolean("kvorum.e2e.prepare")) {
             prepared = true;
             prepare(launcher);
         }

@@ -32,9 +32,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Archives simulated clusters, with all of their faults and those of the store, and compares restores with the leaders' states. */
+@Tag("slow")
 final class ArchiveSimulationTest {
     private static final long BASE_SEED = Long.getLong("kvorum.sim.base", 20_261_226);
     private static final long SEEDS = 8 * Long.getLong("kvorum.sim.times", 1);

@@ -18,12 +18,14 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mapdb.DB;
 import org.mapdb.DBMaker;
 
 /** The bytes that the B+tree writes after many compactions of a Kubernetes-like workload. The counts do not depend on the machine. */
+@Tag("slow")
 final class AgingTest {
     private static final int PODS = 3_000;
     private static final int NODES = 250;

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever happened to a log, each record that is intact is read, and no other. */
+@Tag("slow")
 final class LogRescueTest {
     private static final int RECORDS = 2000;
     private static final int ROUNDS = 15;

@@ -46,12 +46,14 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client port with certificates: who comes in, and what those who do not can do to the others. */
+@Tag("slow")
 class TlsClientListenerTest {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
     private static final IssuedCertificate CLIENT = AUTHORITY.issue("client");

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** A flaw that shows only when a process is killed: storages with files of their own, a right one and a wrong one. */
+@Tag("slow")
 class KilledStorageTest {
     abstract static class Storage extends StorageBackendContract {
         private final List<List<Keyspace>> files;

@@ -26,12 +26,14 @@ import java.util.concurrent.CompletionException;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that show one another certificates, and the way of a cluster from plain text to there. */
+@Tag("slow")
 class PeerTlsTest {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
 

@@ -42,8 +42,8 @@ final class EarlierProjectsIT {
     @MethodSource("projects")
     void thePluginAsBuiltThenServes(Release release, String point) throws Exception {
         unpack(release.project(point));
-        String settings = point + "=mine plugin-dir=" + project.resolve("target/plugins") + " data-dir="
-                + project.resolve("data");
+        String settings = "wal=chronicle storage=mapdb " + point + "=mine plugin-dir="
+                + project.resolve("target/plugins") + " data-dir=" + project.resolve("data");
 
         assertThat(EmbeddedProgram.run(settings)).isEqualTo("had nothing, put at 2, got bar, saw bar");
         assertThat(EmbeddedProgram.run(settings)).isEqualTo("had bar, put at 3, got bar, saw bar");

@@ -7,6 +7,7 @@ import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.AuthUserDeleteRequest;
 import io.kvorum.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.api.rpc.EtcdRpcs;
@@ -86,11 +87,6 @@ final class AgeingIT {
                         }));
                 return leaks.isEmpty();
             });
-            assertThat(cluster.member(3)
-                            .log()
-                            .lines()
-                            .filter(line -> line.contains("installing the leader's snapshot")))
-                    .hasSizeGreaterThanOrEqualTo(ROUNDS);
         }
     }
 
@@ -123,27 +119,45 @@ final class AgeingIT {
         }
     }
 
+    /** Entries that were already sent may reach the member after the partition, so one partition may not be enough. */
     private void transferSnapshot(TestMember leader) {
         cluster.transferLeadership(leader);
+        long before = installedSnapshots();
+        Await.until(Duration.ofMinutes(3), cluster::logs, () -> {
+            missEntries(Clusters.client(leader));
+            return installedSnapshots() > before;
+        });
+    }
+
+    private long installedSnapshots() {
+        return cluster.member(3)
+                .log()
+                .lines()
+                .filter(line -> line.contains("installing the leader's snapshot"))
+                .count();
+    }
+
+    private void missEntries(GrpcClient leader) {
         cluster.member(3).isolate();
-        // The log is truncated by whole segments, and after a number of entries.
-        for (int i = 0; i < 250; i++) {
-            Clusters.client(leader).put("missed", i < 10 ? "x".repeat(1 << 20) : "");
+        for (int i = 0; i < 400; i++) {
+            long revision = leader.put("missed", i < 10 ? "x".repeat(1 << 20) : "");
+            if (i == 350) {
+                // Returns when the storage is flushed, after which the log is truncated.
+                leader.kv()
+                        .compact(CompactionRequest.newBuilder()
+                                .setRevision(revision)
+                                .setPhysical(true)
+                                .build());
+            }
         }
         cluster.heal();
-        long revision = Clusters.client(leader).put("missed", "");
+        long last = leader.put("missed", "");
         Await.until(
                 cluster::logs,
                 () -> cluster.member(3)
                         .status()
-                        .filter(status -> status.getHeader().getRevision() >= revision)
+                        .filter(status -> status.getHeader().getRevision() >= last)
                         .isPresent());
-        for (Step step : AgeingRequests.STEPS) {
-            if (step.method().equals("Compact")) {
-                new AgeingTransport.Json(leader.endpoint())
-                        .call(step.rpc(), step.request(values(leader, false)), "", Ending.COMPLETION);
-            }
-        }
     }
 
     private void callAll(TestMember member, AgeingTransport transport, boolean large) {

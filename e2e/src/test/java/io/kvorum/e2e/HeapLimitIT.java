@@ -27,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A member with 128 MiB of heap is filled with keys, far below its quota. */
 final class HeapLimitIT {
     private static final int KEYS_PER_TRANSACTION = 128;
+    /** For the calls that delete or compact every key. */
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
     private static final int PREFIXES = 32;
 
     private final Random random = new Random(1);
@@ -108,6 +111,7 @@ final class HeapLimitIT {
 
     private static long deleteBelow(GrpcClient client, int prefix) {
         return client.kv()
+                .withDeadlineAfter(LIMIT)
                 .deleteRange(DeleteRangeRequest.newBuilder()
                         .setKey(ByteString.copyFrom(new byte[1]))
                         .setRangeEnd(ByteString.copyFrom(new byte[] {(byte) prefix}))
@@ -118,6 +122,7 @@ final class HeapLimitIT {
     private static long compact(GrpcClient client) {
         long revision = client.get("key").getHeader().getRevision();
         client.kv()
+                .withDeadlineAfter(LIMIT)
                 .compact(CompactionRequest.newBuilder()
                         .setRevision(revision)
                         .setPhysical(true)

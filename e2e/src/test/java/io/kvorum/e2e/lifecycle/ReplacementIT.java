@@ -136,7 +136,8 @@ final class ReplacementIT {
             try (SmallDisk disk = SmallDisk.mount(machine.volume(), 256)) {
                 Path old = Files.createDirectories(machine.data().resolve("damaged-20260101T000000.000Z"));
                 Files.write(old.resolve("data"), new byte[MEBIBYTE]);
-                disk.occupy(150L * MEBIBYTE);
+                // The snapshot needs 100 MiB, which must be missing even before the log has taken its share.
+                disk.occupy(158L * MEBIBYTE);
                 try {
                     machine.start(flags);
                     assertReportsLackOfSpace(cluster, machine);

@@ -179,8 +179,7 @@ final class CatchUp {
             return;
         }
         CatchUpRead walk = new CatchUpRead(history, groups.values(), limits);
-        if (history.publishedRevision() - from < onLaneMax) {
-            walk.run();
+        if (history.publishedRevision() - from < onLaneMax && walk.runShort()) {
             finish(walk);
         } else {
             reading = true;

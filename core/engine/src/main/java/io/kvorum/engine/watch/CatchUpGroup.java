@@ -106,9 +106,8 @@ final class CatchUpGroup {
         }
     }
 
-    /** Whether it may want a key between these two, both included. */
-    boolean overlaps(byte[] lowest, byte[] highest) {
-        return key.interval().overlaps(lowest, highest);
+    WatchInterval interval() {
+        return key.interval();
     }
 
     /** Nothing more is added. */

@@ -8,13 +8,12 @@ import io.kvorum.engine.watch.event.RevisionEncoder;
 import io.kvorum.state.mvcc.History;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.ChangeRun;
+import io.kvorum.state.mvcc.key.KeySpan;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 
 /**
  * One bounded walk through history for several groups at once: over at most {@value #WINDOW} revisions, until a group
@@ -39,7 +38,10 @@ final class CatchUpRead {
     private final WatchLimits limits;
     private long published;
     private long bytes;
+    private long position;
+    private long last;
     private boolean stopped;
+    private boolean paused;
     private int chunkChanges = CHUNK_CHANGES_MIN;
 
     CatchUpRead(History history, Collection<CatchUpGroup> groups, WatchLimits limits) {
@@ -65,18 +67,35 @@ final class CatchUpRead {
         return group.through() >= published;
     }
 
+    /** Runs the walk, or the rest that {@link #runShort} has left. */
     void run() {
-        published = history.publishedRevision();
-        long cursor = start();
-        long end = Math.min(cursor + WINDOW - 1, published);
-        while (cursor <= end && bytes < limits.catchUpBytesMax() && !stopped) {
-            cursor = readChunk(cursor, end);
+        walk(true);
+    }
+
+    /** Stops before a large revision, and returns false if there is one. */
+    boolean runShort() {
+        return walk(false);
+    }
+
+    private boolean walk(boolean readsLarge) {
+        if (!paused) {
+            published = history.publishedRevision();
+            position = start();
+            last = Math.min(position + WINDOW - 1, published);
+        }
+        paused = false;
+        while (position <= last && bytes < limits.catchUpBytesMax() && !stopped) {
+            position = readChunk(position, last, readsLarge);
+            if (paused) {
+                return false;
+            }
         }
         for (CatchUpGroup group : groups) {
             if (group.isOpen()) {
-                group.close(cursor - 1);
+                group.close(position - 1);
             }
         }
+        return true;
     }
 
     /** Drops the groups that history cannot serve, and finds the first revision of the others. */
@@ -94,7 +113,7 @@ final class CatchUpRead {
     }
 
     /** Returns where to go on. */
-    private long readChunk(long cursor, long end) {
+    private long readChunk(long cursor, long end, boolean readsLarge) {
         long before = bytes;
         long next = cursor;
         try {
@@ -104,6 +123,10 @@ final class CatchUpRead {
                 return end + 1;
             }
             for (int i = 0; i < chunk.size() && next <= end && !stopped; i++) {
+                if (chunk.get(i).large() && !readsLarge) {
+                    paused = true;
+                    return next;
+                }
                 collect(chunk.get(i));
                 next = chunk.get(i).revision() + 1;
             }
@@ -169,12 +192,9 @@ final class CatchUpRead {
                 return;
             }
             RevisionEncoder part = new RevisionEncoder(new RevisionChanges(revision, run.changes()), history);
-            List<byte[]> keys =
-                    IntStream.range(0, part.count()).mapToObj(part::key).toList();
-            byte[] lowest = Collections.min(keys, Arrays::compareUnsigned);
-            byte[] highest = Collections.max(keys, Arrays::compareUnsigned);
+            Predicate<WatchInterval> affected = WatchInterval.overlapping(KeySpan.of(run.changes()));
             for (CatchUpGroup group : wanting) {
-                if (group.overlaps(lowest, highest)) {
+                if (affected.test(group.interval())) {
                     group.collect(part, limits.fragmentBytes(), RevisionChanges.BYTES_MAX / wanting.size());
                 }
             }

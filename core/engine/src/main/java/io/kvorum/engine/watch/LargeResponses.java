@@ -10,9 +10,9 @@ import io.kvorum.state.mvcc.History;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +40,9 @@ final class LargeResponses {
     private final CatchUp catchUp;
 
     private final ArrayDeque<Watcher> waiting = new ArrayDeque<>();
-    private @Nullable Job current;
+
+    /** All but one of them wait for memory. */
+    private final List<Job> jobs = new ArrayList<>();
 
     /** @param news wakes the watch lane, whose turn calls {@link #work} */
     LargeResponses(
@@ -64,17 +66,27 @@ final class LargeResponses {
         news.raise();
     }
 
-    /** Sends a finished read, and begins the next. */
+    /** Sends the finished reads, and begins the next. */
     void work() {
-        if (current != null && current.finished) {
-            current.send();
-            current = null;
+        boolean reading = false;
+        for (Iterator<Job> each = jobs.iterator(); each.hasNext(); ) {
+            Job job = each.next();
+            if (job.finished) {
+                each.remove();
+                job.send();
+            } else if (job.lacksMemory) {
+                job.abandoned = job.watchers.stream().noneMatch(watcher -> watcher.state == Watcher.State.LAGGING);
+            } else {
+                reading = true;
+            }
         }
-        while (current == null && !waiting.isEmpty()) {
+        while (!reading && !waiting.isEmpty()) {
             Watcher first = waiting.remove();
             if (first.state == Watcher.State.LAGGING) {
-                current = new Job(first);
-                current.start();
+                Job job = new Job(first);
+                jobs.add(job);
+                job.start();
+                reading = true;
             }
         }
     }
@@ -94,6 +106,8 @@ final class LargeResponses {
 
         private long taken;
         private String refusal = "";
+        private volatile boolean lacksMemory;
+        private volatile boolean abandoned;
         private volatile boolean finished;
 
         Job(Watcher first) {
@@ -131,11 +145,15 @@ final class LargeResponses {
         }
 
         private void readWhole(long bytes, int attemptsLeft) {
-            if (budget.tryTake(bytes)) {
+            if (abandoned) {
+                finish();
+            } else if (budget.tryTake(bytes)) {
                 taken = bytes;
                 read.read(Long.MAX_VALUE);
                 finish();
             } else if (attemptsLeft > 0) {
+                lacksMemory = true;
+                news.raise();
                 runtime.schedule(readLane, MEMORY_INTERVAL, () -> readWhole(bytes, attemptsLeft - 1));
             } else {
                 refuse("need " + bytes + " bytes, which other clients have not freed");

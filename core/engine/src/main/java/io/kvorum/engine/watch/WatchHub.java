@@ -247,12 +247,12 @@ public final class WatchHub implements Watch {
         if (revision <= live.delivered()) {
             return;
         }
-        if (changes.large()) {
-            jumpTo(revision);
-            return;
-        }
         if (revision != live.delivered() + 1) {
             jumpTo(revision - 1);
+        }
+        if (changes.large()) {
+            jumpTo(revision, changes.span().map(WatchInterval::overlapping).orElse(interval -> true));
+            return;
         }
         live.fanOut(changes, header.get().withRevision(revision), refused);
         if (!refused.isEmpty()) {
@@ -263,8 +263,12 @@ public final class WatchHub implements Watch {
 
     /** Goes on behind revisions that will not come: whoever wants them reads them from history. */
     private void jumpTo(long revision) {
+        jumpTo(revision, interval -> true);
+    }
+
+    private void jumpTo(long revision, Predicate<WatchInterval> affected) {
         for (WatchSession session : sessions) {
-            control.fallBehind(session, revision);
+            control.fallBehind(session, revision, affected);
         }
         live.skipTo(revision);
     }

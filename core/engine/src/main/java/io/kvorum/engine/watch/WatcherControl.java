@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.engine.watch.delivery.WatchLimits;
 import io.kvorum.engine.watch.event.EventForm;
 import io.kvorum.state.mvcc.History;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Makes and ends watchers as clients ask for it (R160-R172). Watch lane, but for {@link #interested}. */
@@ -153,11 +154,11 @@ final class WatcherControl {
     }
 
     /** A synced watcher that wants revisions which the fan-out will not bring becomes a lagging one. */
-    void fallBehind(WatchSession session, long newest) {
+    void fallBehind(WatchSession session, long newest, Predicate<WatchInterval> affected) {
         for (Watcher watcher : session.watchers()) {
             if (watcher.state == Watcher.State.SYNCED) {
                 watcher.next = Math.max(watcher.next, live.delivered() + 1);
-                if (watcher.next <= newest) {
+                if (watcher.next <= newest && affected.test(watcher.interval)) {
                     live.remove(watcher);
                     catchUp.add(watcher);
                 }

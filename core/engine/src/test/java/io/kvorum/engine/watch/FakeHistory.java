@@ -7,11 +7,13 @@ import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.state.mvcc.History;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.ChangeRun;
+import io.kvorum.state.mvcc.key.KeySpan;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A store that keeps every revision in memory; thread-safe by one lock. */
@@ -41,7 +43,9 @@ final class FakeHistory implements History {
         for (String operation : operations) {
             changes.add(operation.startsWith("-") ? delete(operation.substring(1)) : put(operation));
         }
-        RevisionChanges revision = new RevisionChanges(published, List.copyOf(changes), changes.size() >= largeFrom);
+        RevisionChanges revision = changes.size() >= largeFrom
+                ? new RevisionChanges(published, List.copyOf(changes), true, Optional.of(KeySpan.of(changes)))
+                : new RevisionChanges(published, List.copyOf(changes));
         revisions.put(published, revision);
         return revision;
     }

@@ -154,6 +154,36 @@ final class LargeResponsesTest {
     }
 
     @Test
+    void aCompactionRightAfterALargeRevisionSparesWatchersOfOtherKeys() {
+        client.watch("other");
+        world.settle();
+        client.answers().clear();
+        world.history.largeFrom = KEYS;
+
+        world.commitSilently(NAMES.stream().map(name -> "-" + name).toArray(String[]::new));
+        world.history.compact(world.commitSilently("other=1").revision());
+        world.settle();
+
+        assertThat(client.take()).containsExactly("#0 @303 other=1/303");
+        assertThat(world.history.runsRead).isZero();
+    }
+
+    @Test
+    void aResponseThatWaitsForMemoryDelaysNoOther() {
+        FakeWatchClient other = world.open();
+        watchAll(client, false);
+        watchAll(other, true);
+        world.settle();
+        other.answers().clear();
+        world.clientMemory.takeAnyway(world.clientMemory.largest() + (20 << 20));
+
+        deleteAll(true);
+
+        assertThat(client.answers()).isEmpty();
+        assertAllDeletions(other.answers());
+    }
+
+    @Test
     void aResponseWaitsForMemoryAndItsWatcherIsCancelledIfNoneIsFreed() {
         watchAll(client, false);
         long all = world.clientMemory.largest();

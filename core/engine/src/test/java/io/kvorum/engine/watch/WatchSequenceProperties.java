@@ -55,6 +55,9 @@ class WatchSequenceProperties {
         Run(long seed, WatchLimits limits) {
             random = new SplittableRandom(seed);
             world = new WatchWorld(seed, limits);
+            if (seed % 2 != 0) {
+                world.history.largeFrom = 3;
+            }
         }
 
         void go() {

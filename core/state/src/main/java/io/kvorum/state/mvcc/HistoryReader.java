@@ -12,6 +12,7 @@ import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.ChangeRun;
 import io.kvorum.state.mvcc.key.KeyInterval;
+import io.kvorum.state.mvcc.key.KeySpan;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.PendingRows;
 import io.kvorum.state.mvcc.row.RevisionBytes;
@@ -20,6 +21,7 @@ import io.kvorum.state.mvcc.row.RowReader;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Reads what was changed when, out of the storage. Any thread. */
@@ -51,8 +53,8 @@ final class HistoryReader {
         return uncompacted(Long.MAX_VALUE, () -> readRun(revision, fromSub));
     }
 
-    RevisionChanges large(long revision, int count) {
-        return new RevisionChanges(revision, new StoredChanges(this, revision, count), true);
+    RevisionChanges large(long revision, int count, Optional<KeySpan> span) {
+        return new RevisionChanges(revision, new StoredChanges(this, revision, count), true, span);
     }
 
     /** Reads again if a snapshot replaces the rows meanwhile. */
@@ -93,7 +95,7 @@ final class HistoryReader {
                     }
                 }
                 if (openBytes > RevisionChanges.BYTES_MAX) {
-                    revisions.add(large(main, StoredChanges.UNCOUNTED));
+                    revisions.add(large(main, StoredChanges.UNCOUNTED, Optional.empty()));
                     return revisions;
                 }
                 open = main;

@@ -18,6 +18,7 @@ import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.ChangeRun;
 import io.kvorum.state.mvcc.key.KeyInterval;
+import io.kvorum.state.mvcc.key.KeySpan;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.FetchedRows;
 import io.kvorum.state.mvcc.row.LeaseFilter;
@@ -419,16 +420,16 @@ public final class MvccStore implements History {
         spilled.spill(pending, published + 1);
     }
 
-    /** @param changes all {@code count} of them, or only those after the last {@link #spill} */
-    RevisionChanges end(long newRevision, List<Change> changes, int count) {
+    /** Ends a transaction; {@code span} is present if some of its {@code count} changes were spilled. */
+    RevisionChanges end(long newRevision, List<Change> changes, int count, Optional<KeySpan> span) {
         inTransaction = false;
         if (count == 0) {
             return null;
         }
         current = newRevision;
-        return changes.size() == count
+        return span.isEmpty()
                 ? new RevisionChanges(newRevision, List.copyOf(changes))
-                : historyReader.large(newRevision, count);
+                : historyReader.large(newRevision, count, span);
     }
 
     /**

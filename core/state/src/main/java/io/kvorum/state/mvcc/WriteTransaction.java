@@ -8,11 +8,13 @@ import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.KeyInterval;
+import io.kvorum.state.mvcc.key.KeySpan;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.PendingRows;
 import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -31,6 +33,9 @@ public final class WriteTransaction implements ReadView {
 
     /** Estimated heap of the deletions in {@link #changes}. Puts are bounded by the size of the request. */
     private long deletionBytes;
+
+    /** Empty until changes are spilled. */
+    private Optional<KeySpan> span = Optional.empty();
 
     private boolean ended;
 
@@ -133,6 +138,7 @@ public final class WriteTransaction implements ReadView {
         deletionBytes += PendingRows.CHANGE_BYTES + row.length;
         if (deletionBytes > RevisionChanges.BYTES_MAX) {
             store.spill();
+            widenSpan();
             changes.clear();
             deletionBytes = 0;
         }
@@ -155,7 +161,15 @@ public final class WriteTransaction implements ReadView {
     public RevisionChanges end() {
         requireOpen();
         ended = true;
-        return store.end(newRevision, changes, changed);
+        if (span.isPresent() && !changes.isEmpty()) {
+            widenSpan();
+        }
+        return store.end(newRevision, changes, changed, span);
+    }
+
+    private void widenSpan() {
+        KeySpan held = KeySpan.of(changes);
+        span = Optional.of(span.map(held::union).orElse(held));
     }
 
     private void requireOpen() {

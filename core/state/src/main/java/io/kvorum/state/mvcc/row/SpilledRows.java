@@ -77,7 +77,15 @@ public final class SpilledRows {
 
     /** Whether rows contain a part of a revision. Any thread. */
     public static boolean areIn(RowSource rows) {
-        return !keys(rows.scan(EngineRows.CLUSTER, MARKERS, false, 1)).isEmpty();
+        return firstUnfinishedRevision(rows) != Long.MAX_VALUE;
+    }
+
+    /** The revision from which {@link #discard} deletes the history, or {@link Long#MAX_VALUE}. Any thread. */
+    public static long firstUnfinishedRevision(RowSource rows) {
+        List<Bytes> markers = keys(rows.scan(EngineRows.CLUSTER, MARKERS, false, 1));
+        return markers.isEmpty()
+                ? Long.MAX_VALUE
+                : markers.get(0).toByteBuffer().getLong(1);
     }
 
     /** Deletes what a crash has left of unfinished revisions. Another crash meanwhile leaves the markers. */
@@ -87,7 +95,7 @@ public final class SpilledRows {
             return;
         }
         WriteBatch batch = new WriteBatch();
-        Bytes from = RevisionBytes.of(markers.get(0).toByteBuffer().getLong(1), 0);
+        Bytes from = RevisionBytes.of(firstUnfinishedRevision(storage), 0);
         List<Bytes> rows;
         do {
             rows = keys(storage.scan(EngineRows.KEYS, new KeyRange(from, null), false, DISCARDED_ROWS_PER_BATCH));

@@ -11,8 +11,8 @@ import java.util.List;
  * with. The writer's, or whoever holds its lock.
  */
 final class ChangedKeys {
-    /** About 80 bytes each. */
-    static final int KEYS_MAX = 2_000_000;
+    /** About 80 bytes each, and at most a quarter of the heap. */
+    static final int KEYS_MAX = (int) Math.min(2_000_000, Runtime.getRuntime().maxMemory() / 4 / 80);
 
     private final List<Keyspace> keyspaces = new ArrayList<>();
     private final List<Bytes> keys = new ArrayList<>();

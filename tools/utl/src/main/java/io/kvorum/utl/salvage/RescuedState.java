@@ -17,6 +17,7 @@ import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.RestoredState;
 import io.kvorum.state.mvcc.MvccStore;
+import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.schema.AppliedRow;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.utl.member.BatchedReplay;
@@ -129,6 +130,8 @@ final class RescuedState implements FirstState {
         // Mark a history with holes as compacted, so that clients can neither read nor watch it.
         long readableFrom =
                 plan.base() == Plan.Base.STORAGE ? Math.max(storage.firstRevisionAfterHoles(), newestFilled) : 0;
+        // The log's entries must create the revisions of an unfinished deletion again, with the same numbers.
+        readableFrom = Math.min(readableFrom, SpilledRows.firstUnfinishedRevision(target) - 1);
         if (readableFrom > compacted(target)) {
             MvccStore.writeCompaction(batch, readableFrom, -1);
         }

@@ -14,7 +14,7 @@ permissions:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 240
     # .ci/run installs Debian's packages, and its tests mount file systems and create network namespaces as root.
     container:
       image: debian:12

@@ -51,6 +51,7 @@ final class AgeingIT {
     @TempDir
     private Path directory;
 
+    @SuppressWarnings("NullAway.Init") // only nothingGrows starts and uses it
     private TestCluster cluster;
 
     @Test

@@ -93,7 +93,7 @@ final class LargeRequests {
     }
 
     private long anyLease() {
-        return 1 + random.nextInt(3);
+        return 1L + random.nextInt(3);
     }
 
     private long revision() {

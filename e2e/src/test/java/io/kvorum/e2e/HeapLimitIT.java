@@ -48,7 +48,7 @@ final class HeapLimitIT {
         }
         try (ServerProcess server = start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
-            assertThat(deleteBelow(client, PREFIXES)).isGreaterThan(20_000);
+            assertThat(deleteBelow(client, PREFIXES)).isGreaterThan(keyBytes == 100 ? 40_000 : 20_000);
             server.kill();
         }
         try (ServerProcess server = start();

@@ -3,7 +3,7 @@ package io.kvorum.e2e.memory;
 import java.util.List;
 
 /**
- * How much each part of a {@link Footprint} may grow in {@link AgeingIT}. What is not named here must grow by less than one for each round.
+ * How much each part of a {@link Footprint} may grow in {@link AgeingIT}. Every other part must grow by less than one for each round.
  */
 final class AgeingAllowances {
     /** A round adds and removes a learner in up to four of its endings, with each of three transports and two sizes. */
@@ -30,7 +30,7 @@ final class AgeingAllowances {
                     ".*(spi\\.MemberId|ClusterMeters\\$\\$Lambda.*|runtime\\.(LabelSet|BucketCounts|MeterFamily.*))",
                     0,
                     9L * REMOVED_MEMBERS_PER_ROUND),
-            // What the objects above consist of. The heap's size bounds them.
+            // The fields of the objects above. The heap's size bounds them.
             new Allowance(
                     "\\[.*|java\\.lang\\.String|java\\.util\\.concurrent\\.(atomic\\..*Adder|ConcurrentHashMap\\$Node)",
                     5_000,

@@ -116,17 +116,17 @@ final class AgeingIT {
                 callAll(second, new AgeingTransport.Grpc(second.endpoint(), Clusters.client(second)), large);
                 callAll(first, new AgeingTransport.Json(first.endpoint()), large);
             }
-            transferSnapshot(first);
+            transferSnapshot(round % 2 == 0 ? first : second);
         }
     }
 
-    /** Entries that were already sent may reach the member after the partition, so one partition may not be enough. */
+    /** A leader keeps its log for up to a minute after a transfer, so the leaders alternate, and one partition may not be enough. */
     private void transferSnapshot(TestMember leader) {
         cluster.transferLeadership(leader);
         long before = installedSnapshots();
         Await.until(Duration.ofMinutes(3), cluster::logs, () -> {
             missEntries(Clusters.client(leader));
-            return installedSnapshots() > before;
+            return Await.holdsWithin(Duration.ofSeconds(5), () -> installedSnapshots() > before);
         });
     }
 
@@ -222,7 +222,7 @@ final class AgeingIT {
         }
     }
 
-    /** What replaces the words in capitals in the requests to a member. */
+    /** The values of the placeholders in the requests to a member. */
     private Map<String, String> values(TestMember member, boolean large) {
         GrpcClient client = Clusters.client(member);
         TestMember successor = cluster.member(member.equals(cluster.member(1)) ? 2 : 1);

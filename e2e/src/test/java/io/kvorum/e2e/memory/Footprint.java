@@ -65,7 +65,7 @@ record Footprint(Map<String, Long> amounts) {
         }
     }
 
-    /** What has grown since then, and by how much. */
+    /** The amounts that have grown since then, with their growth. */
     Map<String, Long> growthSince(Footprint before) {
         Map<String, Long> growth = new TreeMap<>(amounts);
         growth.replaceAll((name, amount) -> amount - before.amounts.getOrDefault(name, 0L));

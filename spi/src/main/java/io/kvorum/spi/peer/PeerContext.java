@@ -4,6 +4,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.tls.TlsIdentity;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,11 @@ public interface PeerContext {
      */
     default List<String> advertisedUrls() {
         return List.of();
+    }
+
+    /** The configured election timeout, which covers several round trips. A transport's own timeouts should be no shorter. */
+    default Duration electionTimeout() {
+        return Duration.ofSeconds(1);
     }
 
     /** What this member shows others who connect by TLS; there if one of {@link #listenUrls()} asks for it. */

@@ -35,7 +35,7 @@ public interface PeerReceiver {
     }
 
     /**
-     * A hint that a member's process has ended: its connections were closed, and its port refuses new ones. A transport need not give hints.
+     * A hint that a member's process has ended: its connections were closed, and an attempt to open a new one has failed. A transport need not give hints.
      * They can be wrong and can repeat, so safety must not depend on them. Any thread, also during other calls.
      */
     @Experimental

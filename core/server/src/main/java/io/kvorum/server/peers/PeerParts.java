@@ -15,6 +15,7 @@ import io.kvorum.spi.peer.PeerTransportFactory;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.tls.TlsIdentity;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,6 +44,7 @@ public record PeerParts(Configuration configuration, Part part) {
                 tls.peerPort(),
                 Optional.of(tls.towardsPeers()),
                 SourceAddresses.of(configuration),
+                electionTimeout(),
                 new RefusedByPeers(runtime)));
     }
 
@@ -71,7 +73,12 @@ public record PeerParts(Configuration configuration, Part part) {
                 serverIdentity,
                 Optional.of(identities().towardsPeers()),
                 SourceAddresses.of(configuration),
+                electionTimeout(),
                 new RefusedByPeers(runtime)));
+    }
+
+    private Duration electionTimeout() {
+        return Duration.ofMillis(configuration.get(MemberSettings.ELECTION_TIMEOUT));
     }
 
     private TlsIdentities identities() {
@@ -100,6 +107,7 @@ public record PeerParts(Configuration configuration, Part part) {
             Optional<TlsIdentity> serverIdentity,
             Optional<TlsIdentity> clientIdentity,
             SourceAddresses sources,
+            Duration electionTimeout,
             Consumer<PeerRefusal> refusals)
             implements PeerContext {
         @Override

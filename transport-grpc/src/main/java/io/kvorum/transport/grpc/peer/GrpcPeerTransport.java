@@ -48,7 +48,7 @@ final class GrpcPeerTransport implements PeerTransport {
                 .map(security::toListenAt)
                 .toList();
         environment = new PeerEnvironment(settings, context, security);
-        roster = new Roster(environment, this::refusedConnection);
+        roster = new Roster(environment, this::reportIfGone);
         calls = new OutgoingCalls(environment, roster);
         outgoingSnapshots = new OutgoingSnapshots(environment, roster);
         inboundMessages = new InboundMessages(environment, roster, channels::receiver);
@@ -60,11 +60,14 @@ final class GrpcPeerTransport implements PeerTransport {
     @Override
     public void start() {
         Door door = new Door(environment.handshakes(), roster);
-        listener.start(ServerServiceDefinition.builder(PeerMethod.SERVICE)
+        ServerServiceDefinition service = ServerServiceDefinition.builder(PeerMethod.SERVICE)
                 .addMethod(inboundMessages.behind(door))
                 .addMethod(inboundCalls.behind(door))
                 .addMethod(inboundSnapshots.behind(door))
-                .build());
+                .addMethod(environment.reverseCalls().behind(door))
+                .build();
+        listener.start(service);
+        environment.reverseServer().start(service);
     }
 
     @Override
@@ -104,9 +107,11 @@ final class GrpcPeerTransport implements PeerTransport {
         environment.close();
     }
 
-    private void refusedConnection(MemberId member) {
-        if (!inboundMessages.hears(member)) {
+    private boolean reportIfGone(MemberId member) {
+        boolean gone = !inboundMessages.hears(member);
+        if (gone) {
             channels.peerGone(member);
         }
+        return gone;
     }
 }

@@ -9,6 +9,7 @@
  * <ul>
  *   <li>{@code wire}: bytes as gRPC's messages;
  *   <li>{@code handshake}: who may talk to whom, and where incoming calls are let in;
+ *   <li>{@code reverse}: calls over a connection that the other member has opened;
  *   <li>{@code connection}: sockets, event loops, the port, and what the parts share;
  *   <li>{@code message}: messages both ways, and the other members as this one sends to them;
  *   <li>{@code call}: questions and answers;

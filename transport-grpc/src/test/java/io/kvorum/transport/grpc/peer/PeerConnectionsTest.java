@@ -195,6 +195,18 @@ class PeerConnectionsTest {
     }
 
     @Test
+    void aMemberIsReportedGoneIfAProxyAcceptsAndClosesConnections() throws IOException {
+        try (TestMember one = TestMember.started(1, urlOne);
+                Proxy proxy = new Proxy(urlTwo, Proxy.Fault.CUT, Long.MAX_VALUE, 0)) {
+            one.transport.setPeers(TestMember.membership(urlOne, proxy.url()));
+            try (TestMember two = TestMember.started(2, urlTwo)) {
+                one.sendUntilHeard(two, "hello");
+            }
+            Conditions.await(() -> one.gone.contains(new MemberId(2)));
+        }
+    }
+
+    @Test
     void aMemberIsReportedGoneOnlyAfterItHasStopped() {
         try (TestMember one = TestMember.started(1, urlOne)) {
             one.transport.setPeers(TestMember.membership(urlOne, urlTwo));

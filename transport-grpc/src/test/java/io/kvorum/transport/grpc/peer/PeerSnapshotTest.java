@@ -164,6 +164,30 @@ class PeerSnapshotTest {
     }
 
     @Test
+    void peer5_aSnapshotTravelsWithBackPressureOverAConnectionThatItsReceiverOpened() {
+        Membership stale = TestMember.membership(urlOne, LoopbackPorts.url());
+        try (TestMember two = TestMember.started(2, urlTwo);
+                TestMember one = TestMember.started(1, urlOne)) {
+            one.transport.setPeers(stale);
+            two.transport.setPeers(stale);
+            Conditions.await(() -> one.connectedTo(2));
+            CountDownLatch mayWrite = new CountDownLatch(1);
+            Sink sink = new Sink(mayWrite, CompletableFuture.completedFuture(null));
+            two.sinks = () -> sink;
+            Source source = new Source();
+
+            CompletableFuture<Void> sent = send(one, source);
+            Conditions.await(() -> source.read >= 1_000_000);
+            one.sendUntilHeard(two, "meanwhile");
+            assertThat(source.read).isLessThan(BYTES / 2);
+            mayWrite.countDown();
+            sent.join();
+
+            assertThat(sink.written.toByteArray()).isEqualTo(content);
+        }
+    }
+
+    @Test
     void peer5_aDamagedSnapshotFailsAtTheSender() {
         try (TestMember two = TestMember.started(2, urlTwo);
                 TestMember one = TestMember.started(1, urlOne)) {

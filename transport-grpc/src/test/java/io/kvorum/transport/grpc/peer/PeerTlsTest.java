@@ -88,6 +88,16 @@ class PeerTlsTest {
     }
 
     @Test
+    void oneConnectionWithMutualTlsServesBothDirections() {
+        String[] urls = {url("https", LoopbackPorts.next()), url("https", LoopbackPorts.next())};
+        TestMember one = member(1, AUTHORITY, urls[0]);
+        TestMember two = member(2, AUTHORITY, url("https", LoopbackPorts.next()));
+        members.forEach(member -> member.transport.setPeers(TestMember.membership(urls)));
+
+        one.sendUntilHeard(two, "hello");
+    }
+
+    @Test
     void whoHasNoCertificateOfTheAuthorityIsNotHeard() {
         String[] urls = {url("https", LoopbackPorts.next()), url("https", LoopbackPorts.next())};
         TestMember one = member(1, AUTHORITY, urls[0]);

@@ -3,6 +3,7 @@ package io.kvorum.transport.grpc.peer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -61,7 +62,13 @@ final class Proxy implements AutoCloseable {
         while (true) {
             try {
                 Socket client = listener.accept();
-                Socket server = new Socket(InetAddress.getByName("127.0.0.1"), targetPort);
+                Socket server;
+                try {
+                    server = new Socket(InetAddress.getByName("127.0.0.1"), targetPort);
+                } catch (ConnectException refused) {
+                    client.close();
+                    continue;
+                }
                 sockets.add(client);
                 sockets.add(server);
                 inBackground(() -> carry(client, server, bytesBeforeFault, pieces));

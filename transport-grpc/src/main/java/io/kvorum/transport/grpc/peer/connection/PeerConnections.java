@@ -5,9 +5,11 @@ import io.kvorum.transport.grpc.peer.wire.PeerMethod;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** Makes connections to other members and ends those that are left when the transport ends. Any thread. */
 public final class PeerConnections implements AutoCloseable {
@@ -23,22 +25,29 @@ public final class PeerConnections implements AutoCloseable {
     /** Idle time after which the other side is asked whether it still lives. */
     static final long KEEP_ALIVE_SECONDS = 10;
 
-    static final long KEEP_ALIVE_TIMEOUT_SECONDS = 10;
+    static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final long CLOSE_SECONDS = 5;
 
     private final PeerSettings settings;
     private final PeerEventLoops loops;
     private final PeerSecurity security;
     private final OwnAddress ownAddress;
+    private final UnaryOperator<Duration> timeouts;
 
     /** Those that have not come to their end, among them some that {@link #end} was called for. */
     private final Set<ManagedChannel> open = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
-    PeerConnections(PeerSettings settings, PeerEventLoops loops, PeerSecurity security, OwnAddress ownAddress) {
+    PeerConnections(
+            PeerSettings settings,
+            PeerEventLoops loops,
+            PeerSecurity security,
+            OwnAddress ownAddress,
+            UnaryOperator<Duration> timeouts) {
+        this.timeouts = timeouts;
         this.settings = settings;
         this.loops = loops;
         this.security = security;
@@ -61,8 +70,9 @@ public final class PeerConnections implements AutoCloseable {
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
                 .flowControlWindow(WINDOW_BYTES)
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .keepAliveTimeout(timeouts.apply(KEEP_ALIVE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
+                        timeouts.apply(CONNECT_TIMEOUT).toMillis())
                 .withOption(
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(SOCKET_IO_BYTES, 2 * SOCKET_IO_BYTES))

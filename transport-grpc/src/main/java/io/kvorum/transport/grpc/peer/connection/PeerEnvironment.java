@@ -3,7 +3,11 @@ package io.kvorum.transport.grpc.peer.connection;
 import io.kvorum.spi.peer.PeerContext;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.transport.grpc.peer.handshake.Handshakes;
+import io.kvorum.transport.grpc.peer.reverse.ReverseCalls;
+import io.kvorum.transport.grpc.peer.reverse.ReverseServer;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** What the parts of one transport share. Any thread. */
@@ -15,13 +19,20 @@ public final class PeerEnvironment implements AutoCloseable {
     private final PeerSecurity security;
     private final PeerConnections connections;
     private final RandomGenerator jitter;
+    private final Duration electionTimeout;
+    private final ReverseRules reverseRules;
+    private final ReverseCalls reverseCalls = new ReverseCalls();
+    private final ReverseServer reverseServer;
 
     public PeerEnvironment(PeerSettings settings, PeerContext context, PeerSecurity security) {
         this.settings = settings;
         this.runtime = context.runtime();
         this.handshakes = new Handshakes(context);
         this.security = security;
-        this.connections = new PeerConnections(settings, loops, security, new OwnAddress(context));
+        this.electionTimeout = context.electionTimeout();
+        this.reverseRules = ReverseRules.of(context);
+        this.reverseServer = new ReverseServer(handshakes);
+        this.connections = new PeerConnections(settings, loops, security, new OwnAddress(context), this::timeout);
         this.jitter = runtime.random("peer-reconnect");
     }
 
@@ -30,6 +41,23 @@ public final class PeerEnvironment implements AutoCloseable {
         synchronized (jitter) {
             return Duration.ofNanos((long) (delay.toNanos() * (0.75 + jitter.nextDouble() / 2)));
         }
+    }
+
+    /** The timeout for a few round trips: the usual one, or the election timeout if that is longer. */
+    public Duration timeout(Duration usual) {
+        return Collections.max(List.of(usual, electionTimeout));
+    }
+
+    public ReverseRules reverseRules() {
+        return reverseRules;
+    }
+
+    public ReverseCalls reverseCalls() {
+        return reverseCalls;
+    }
+
+    public ReverseServer reverseServer() {
+        return reverseServer;
     }
 
     public PeerSettings settings() {

@@ -14,6 +14,7 @@ import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ public final class PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
 
     /** A connection that has said nothing for so long, or has no stream, is closed. */
-    private static final long SILENT_SECONDS = 10;
+    private static final Duration SILENCE = Duration.ofSeconds(10);
 
     private static final int CALLS_PER_CONNECTION_MAX = 8_192;
     private static final long CLOSE_SECONDS = 5;
@@ -82,12 +83,13 @@ public final class PeerListener {
                 .maxInboundMetadataSize(PeerConnections.METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .flowControlWindow(PeerConnections.WINDOW_BYTES)
-                .handshakeTimeout(SILENT_SECONDS, TimeUnit.SECONDS)
-                .maxConnectionIdle(SILENT_SECONDS, TimeUnit.SECONDS)
+                .handshakeTimeout(environment.timeout(SILENCE).toMillis(), TimeUnit.MILLISECONDS)
+                .maxConnectionIdle(environment.timeout(SILENCE).toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(PeerConnections.KEEP_ALIVE_SECONDS / 2, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(PeerConnections.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(PeerConnections.KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                .keepAliveTimeout(
+                        environment.timeout(PeerConnections.KEEP_ALIVE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         server = builder.build();
         try {
             server.start();

@@ -36,6 +36,10 @@ public final class GuardedCall {
         return !ended && call.isReady();
     }
 
+    public synchronized boolean isOpen() {
+        return !ended;
+    }
+
     public synchronized void request(int messages) {
         if (!ended) {
             call.request(messages);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Takes the streams of messages of other members: one per member and urgency, the newest. Any thread. */
+/** Takes the streams of messages of other members: one per member, urgency and direction, the newest. Any thread. */
 public final class InboundMessages {
     private final PeerEnvironment environment;
     private final Roster roster;
@@ -44,7 +44,12 @@ public final class InboundMessages {
                 senders.computeIfAbsent(key, absent -> new InboundSender(key.id(), receivers, environment.runtime()));
         call.begin();
         call.request(Integer.MAX_VALUE);
-        ServerCall.Listener<InboundBatch> stream = sender.take(call);
+        ServerCall.Listener<InboundBatch> stream =
+                sender.take(call, visitor.headers().containsKey(MessageMethod.IS_REVERSE));
+        RemotePeer peer = roster.find(key.id());
+        if (peer != null && visitor.headers().containsKey(MessageMethod.OFFERS_REVERSE)) {
+            peer.offerReverse(urgency, call);
+        }
         // The membership may have changed since the handshake, and its dismissals have missed this stream
         if (!roster.mayGoOn(key.id()) || senders.get(key) != sender) {
             sender.dismiss();

@@ -8,6 +8,8 @@ import io.kvorum.spi.runtime.Metrics.Counter;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.transport.grpc.peer.handshake.GuardedCall;
 import io.kvorum.transport.grpc.peer.message.InboundBatch.InboundMessage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -24,7 +26,8 @@ final class InboundSender {
     /** Messages whom nobody hears here, or that cannot be read. */
     private final Counter failures;
 
-    private Stream current;
+    /** At most one direct and one reverse stream. */
+    private final List<Stream> current = new ArrayList<>();
 
     InboundSender(MemberId from, Function<Bytes, PeerReceiver> receivers, NodeRuntime runtime) {
         this.from = from;
@@ -44,26 +47,29 @@ final class InboundSender {
                         from.toString());
     }
 
-    synchronized ServerCall.Listener<InboundBatch> take(GuardedCall call) {
-        dismiss();
-        current = new Stream(call);
-        return current;
+    synchronized ServerCall.Listener<InboundBatch> take(GuardedCall call, boolean reverse) {
+        current.stream().filter(stream -> stream.reverse == reverse).findAny().ifPresent(this::dismiss);
+        Stream stream = new Stream(call, reverse);
+        current.add(stream);
+        return stream;
     }
 
     synchronized boolean isOpen() {
-        return current != null;
+        return !current.isEmpty();
     }
 
-    /** Ends the stream; nothing of it is handed on after the return. */
+    /** Ends the streams; nothing of them is handed on after the return. */
     synchronized void dismiss() {
-        if (current != null) {
-            current.call.abort("the connection was replaced by a newer one, or its member was removed");
-            current = null;
-        }
+        List.copyOf(current).forEach(this::dismiss);
+    }
+
+    private void dismiss(Stream stream) {
+        stream.call.abort("the connection was replaced by a newer one, or its member was removed");
+        current.remove(stream);
     }
 
     private synchronized void deliver(Stream stream, InboundBatch batch) {
-        if (stream != current) {
+        if (!current.contains(stream)) {
             return;
         }
         receivedBytes.add(batch.encodedBytes());
@@ -72,7 +78,7 @@ final class InboundSender {
         }
         if (batch.malformed()) {
             failures.increment();
-            dismiss();
+            dismiss(stream);
         }
     }
 
@@ -102,15 +108,16 @@ final class InboundSender {
 
     private synchronized void ended(Stream stream) {
         stream.call.cancelled();
-        if (stream == current) {
-            current = null;
-        }
+        current.remove(stream);
     }
 
     private final class Stream extends ServerCall.Listener<InboundBatch> {
         private final GuardedCall call;
 
-        Stream(GuardedCall call) {
+        private final boolean reverse;
+
+        Stream(GuardedCall call, boolean reverse) {
+            this.reverse = reverse;
             this.call = call;
         }
 

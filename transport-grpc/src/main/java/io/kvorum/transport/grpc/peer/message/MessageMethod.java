@@ -12,10 +12,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The stream of messages: batches one way; the other way pings come back as they are. */
+/** The stream of messages: batches one way; the other way, pings come back as they are, and requests for reverse calls arrive. */
 final class MessageMethod {
     /** Urgency of a stream. */
     static final Metadata.Key<String> URGENCY = PeerHeaders.key("kvorum-urgency");
+
+    /** Present if the sender accepts reverse calls over this stream's connection. Older releases ignore it, and never set it. */
+    static final Metadata.Key<String> OFFERS_REVERSE = PeerHeaders.key("kvorum-offers-reverse");
+
+    /** Present if the stream is itself a reverse call. */
+    static final Metadata.Key<String> IS_REVERSE = PeerHeaders.key("kvorum-is-reverse");
 
     /** As the sender sees it. */
     static final MethodDescriptor<OutboundBatch, Bytes> SEND =

@@ -11,10 +11,8 @@ import io.kvorum.spi.runtime.Metrics.Counter;
 import io.kvorum.transport.grpc.peer.connection.PeerEnvironment;
 import io.kvorum.transport.grpc.peer.handshake.Refusal;
 import io.kvorum.transport.grpc.peer.handshake.RefusalReason;
-import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
-import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -42,11 +40,17 @@ final class PeerLink {
     /** A refusal rarely passes by itself, but a membership that was too old does. */
     private static final Duration RETRY_REFUSED = Duration.ofSeconds(2);
 
-    private static final long HANDSHAKE_SECONDS = 5;
+    /** Long enough for a direct link to connect first, so that a member's restart does not reorder messages. */
+    private static final Duration REVERSE_DELAY = RETRY_MAX.multipliedBy(2);
+
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
     private static final long PING_MILLIS = 1_000;
 
     /** Counted in pings, not in time: a process that was stopped must not take its own silence for the other's. */
     private static final int UNANSWERED_PINGS_MAX = 5;
+
+    /** Suffices while the reverse link gets its responses, which shows that neither member is paused. */
+    private static final int UNANSWERED_PINGS_MAX_ONE_WAY = 2;
 
     /** What may lie in gRPC's buffer: enough to keep the socket busy. */
     private static final int READY_BYTES = 256 * 1024;
@@ -54,6 +58,8 @@ final class PeerLink {
     private final PeerEnvironment environment;
     private final RemotePeer peer;
     private final Urgency urgency;
+    private final boolean reverse;
+    private final Route.Dialer dialer;
     private final EventLoop loop;
     private final SendQueue queue;
     private final LinkMetrics metrics;
@@ -62,13 +68,22 @@ final class PeerLink {
     private Attempt attempt;
     private int failures;
     private Duration retry = RETRY_FIRST;
-    private boolean everConnected;
+    private Future<?> retryTimer;
     private boolean closed;
     private volatile ManagedChannel usable;
     private volatile long connectedSince;
     private volatile long roundTripNanoseconds;
 
-    PeerLink(PeerEnvironment environment, RemotePeer peer, Urgency urgency, SendQueue queue, LinkMetrics metrics) {
+    PeerLink(
+            PeerEnvironment environment,
+            RemotePeer peer,
+            Urgency urgency,
+            boolean reverse,
+            Route.Dialer dialer,
+            SendQueue queue,
+            LinkMetrics metrics) {
+        this.reverse = reverse;
+        this.dialer = dialer;
         this.environment = environment;
         this.peer = peer;
         this.urgency = urgency;
@@ -81,9 +96,29 @@ final class PeerLink {
     /** Begins to connect; messages and calls may come at once. Any thread. */
     void start() {
         queue.open();
-        ManagedChannel first = environment.connections().open(peer.nextAddress(), loop);
-        usable = first;
+        Route.Connection first = dialer.open(loop).orElseThrow();
+        usable = first.channel();
         loop.execute(() -> connect(first));
+    }
+
+    /** Starts a reverse link, or moves it to the member's newest connection. Any thread. */
+    void restart() {
+        loop.execute(() -> {
+            if (attempt == null) {
+                connectAfter(REVERSE_DELAY);
+            } else {
+                attempt.call.cancel("the member has opened a newer connection", null);
+            }
+        });
+    }
+
+    /** Whether the latest ping, or the one before it, got a response. Event loop only. */
+    boolean responds() {
+        return roundTripNanoseconds != 0 && attempt.unansweredPings <= 1;
+    }
+
+    long queuedBytes() {
+        return queue.bytes();
     }
 
     void send(OutboundMessage message) {
@@ -147,13 +182,22 @@ final class PeerLink {
 
     private void connectAgain() {
         if (!closed) {
-            queue.open();
-            connect(environment.connections().open(peer.nextAddress(), loop));
+            dialer.open(loop).ifPresent(connection -> {
+                queue.open();
+                connect(connection);
+            });
         }
     }
 
-    private void connect(ManagedChannel connection) {
-        usable = connection;
+    private void connectAfter(Duration delay) {
+        if (retryTimer != null) {
+            retryTimer.cancel(false);
+        }
+        retryTimer = loop.schedule(this::connectAgain, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void connect(Route.Connection connection) {
+        usable = connection.channel();
         attempt = new Attempt(connection);
         attempt.begin();
     }
@@ -168,7 +212,6 @@ final class PeerLink {
     private void broken(Attempt which, Status status, Optional<Refusal> refusal) {
         boolean wasConnected = connectedSince != 0;
         boolean wasStable = wasConnected && environment.nanoseconds() - connectedSince > RETRY_MAX.toNanos();
-        everConnected |= wasConnected;
         attempt = null;
         usable = null;
         connectedSince = 0;
@@ -191,17 +234,13 @@ final class PeerLink {
                             "member " + peer.id() + " at " + which.connection.authority(),
                             refusal.get(),
                             peer.isListedAt(which.connection));
-        } else if (wasConnected || failures == 1) {
+        } else if (!reverse && (wasConnected || failures == 1)) {
             LOG.info("not connected to member {} ({} messages): {}", peer.id(), urgency, Refusal.describe(status));
         }
-        if (everConnected
-                && status.getCause() instanceof ConnectException
-                && !(status.getCause() instanceof ConnectTimeoutException)) {
-            peer.refusedConnection();
+        if (!reverse && !wasConnected && peer.reportIfGone()) {
             retry = Collections.max(List.of(retry, RETRY_FIRST));
         }
-        Duration delay = environment.jittered(passesByItself(refusal) ? retry : RETRY_REFUSED);
-        loop.schedule(this::connectAgain, delay.toNanos(), TimeUnit.NANOSECONDS);
+        connectAfter(environment.jittered(passesByItself(refusal) ? retry : RETRY_REFUSED));
         retry = Collections.min(List.of(retry.multipliedBy(2), RETRY_MAX));
     }
 
@@ -212,7 +251,7 @@ final class PeerLink {
 
     /** A member counts as disconnected once, not once per connection. */
     private void disconnected() {
-        if (urgency == Urgency.URGENT) {
+        if (urgency == Urgency.URGENT && !reverse) {
             metrics.disconnected.increment();
         }
     }
@@ -220,22 +259,31 @@ final class PeerLink {
     /** One connection from its beginning to its end. */
     private final class Attempt extends ClientCall.Listener<Bytes> {
         private final ManagedChannel connection;
+        private final boolean offersReverse;
         private final ClientCall<OutboundBatch, Bytes> call;
         private Optional<Refusal> refused = Optional.empty();
         private boolean accepted;
         private Future<?> timer;
         private int unansweredPings;
 
-        Attempt(ManagedChannel connection) {
-            this.connection = connection;
+        Attempt(Route.Connection opened) {
+            this.connection = opened.channel();
+            this.offersReverse = opened.offersReverse();
             this.call = connection.newCall(MessageMethod.SEND, CallOptions.DEFAULT.withOnReadyThreshold(READY_BYTES));
         }
 
         void begin() {
             Metadata headers = environment.handshakes().introduction(Optional.of(peer.id()));
             headers.put(MessageMethod.URGENCY, urgency.name());
+            if (reverse) {
+                headers.put(MessageMethod.IS_REVERSE, "true");
+            } else if (offersReverse) {
+                headers.put(MessageMethod.OFFERS_REVERSE, "true");
+            }
             timer = loop.schedule(
-                    () -> call.cancel("the handshake timed out", null), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
+                    () -> call.cancel("the handshake timed out", null),
+                    environment.timeout(HANDSHAKE_TIMEOUT).toNanos(),
+                    TimeUnit.NANOSECONDS);
             call.start(this, headers);
             call.request(Integer.MAX_VALUE);
         }
@@ -250,12 +298,15 @@ final class PeerLink {
             }
             accepted = true;
             connectedSince = Math.max(1, environment.nanoseconds());
-            // Startup scripts such as Bitnami's wait for these words of etcd.
-            LOG.info(
-                    "established TCP streaming connection with remote peer {} at {} ({} messages)",
-                    peer.id(),
-                    connection.authority(),
-                    urgency);
+            peer.connected();
+            if (!reverse) {
+                // Startup scripts such as Bitnami's wait for these words of etcd.
+                LOG.info(
+                        "established TCP streaming connection with remote peer {} at {} ({} messages)",
+                        peer.id(),
+                        connection.authority(),
+                        urgency);
+            }
             if (urgency == Urgency.URGENT) {
                 ping();
                 timer = loop.scheduleWithFixedDelay(this::ping, PING_MILLIS, PING_MILLIS, TimeUnit.MILLISECONDS);
@@ -264,20 +315,33 @@ final class PeerLink {
         }
 
         private void ping() {
-            if (unansweredPings++ >= UNANSWERED_PINGS_MAX) {
+            peer.logRoute();
+            if (isSilent()) {
                 call.cancel("the peer stopped responding", null);
-                peer.silent();
+                peer.silent(reverse);
                 return;
             }
+            unansweredPings++;
             call.sendMessage(OutboundBatch.of(OutboundMessage.ping(environment.nanoseconds())));
         }
 
+        private boolean isSilent() {
+            if (roundTripNanoseconds == 0) {
+                // Later responses arrive one interval apart, however long the round trip is.
+                return unansweredPings >= environment.timeout(HANDSHAKE_TIMEOUT).toMillis() / PING_MILLIS;
+            }
+            return unansweredPings
+                    >= (!reverse && peer.respondsInReverse() ? UNANSWERED_PINGS_MAX_ONE_WAY : UNANSWERED_PINGS_MAX);
+        }
+
         @Override
-        public void onMessage(Bytes pong) {
-            if (pong.length() == Long.BYTES) {
+        public void onMessage(Bytes response) {
+            if (response.length() > Long.BYTES && offersReverse) {
+                environment.reverseServer().serve(connection, peer.id(), response);
+            } else if (response.length() == Long.BYTES) {
                 unansweredPings = 0;
                 roundTripNanoseconds = Math.max(
-                        1, environment.nanoseconds() - pong.toByteBuffer().getLong());
+                        1, environment.nanoseconds() - response.toByteBuffer().getLong());
                 metrics.roundTrip.observe(roundTripNanoseconds / 1e9);
             }
         }

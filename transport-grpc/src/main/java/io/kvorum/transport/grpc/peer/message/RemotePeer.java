@@ -7,11 +7,15 @@ import io.kvorum.spi.peer.PeerState;
 import io.kvorum.transport.grpc.peer.connection.PeerAddress;
 import io.kvorum.transport.grpc.peer.connection.PeerEnvironment;
 import io.kvorum.transport.grpc.peer.connection.PeerSettings;
+import io.kvorum.transport.grpc.peer.handshake.GuardedCall;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,35 +27,80 @@ public final class RemotePeer {
     private static final int BULK_MESSAGES_MAX = 65_536;
 
     private final MemberId id;
-    private final Consumer<MemberId> onRefused;
+    private final PeerEnvironment environment;
+    private final Predicate<MemberId> goneReporter;
     private final LinkMetrics metrics;
-    private final PeerLink urgent;
-    private final PeerLink bulk;
+    private final Route urgent;
+    private final Route bulk;
+
+    /** The member's message streams over which it accepts reverse calls. */
+    private final Map<Urgency, GuardedCall> carriers = new ConcurrentHashMap<>();
+
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicInteger callsUnderWay = new AtomicInteger();
     private volatile List<PeerAddress> addresses;
     private volatile List<PeerAddress> hints = List.of();
     private volatile boolean listed;
+    private volatile boolean everConnected;
 
-    RemotePeer(MemberId id, List<PeerAddress> addresses, PeerEnvironment environment, Consumer<MemberId> onRefused) {
-        this.onRefused = onRefused;
+    /** Confined to the event loop of the urgent links. */
+    private boolean loggedAsReversed;
+
+    RemotePeer(
+            MemberId id, List<PeerAddress> addresses, PeerEnvironment environment, Predicate<MemberId> goneReporter) {
+        this.environment = environment;
+        this.goneReporter = goneReporter;
         this.id = id;
         this.addresses = addresses;
         this.metrics = new LinkMetrics(
                 environment.runtime().metrics(),
                 environment.handshakes().self().memberId().map(Object::toString).orElse("0"),
                 id);
-        SendQueue urgentQueue = new SendQueue(URGENT_MESSAGES_MAX, URGENT_BYTES_MAX);
-        SendQueue bulkQueue =
-                new SendQueue(BULK_MESSAGES_MAX, environment.settings().queueBytesMax());
-        this.urgent = new PeerLink(environment, this, Urgency.URGENT, urgentQueue, metrics);
-        this.bulk = new PeerLink(environment, this, Urgency.BULK, bulkQueue, metrics);
-        metrics.gauges(() -> state().connected() ? 1 : 0, () -> (double) urgentQueue.bytes() + bulkQueue.bytes());
+        this.urgent = route(Urgency.URGENT, URGENT_MESSAGES_MAX, URGENT_BYTES_MAX);
+        this.bulk =
+                route(Urgency.BULK, BULK_MESSAGES_MAX, environment.settings().queueBytesMax());
+        metrics.gauges(() -> state().connected() ? 1 : 0, () -> (double) urgent.queuedBytes() + bulk.queuedBytes());
+    }
+
+    private Route route(Urgency urgency, int messagesMax, long bytesMax) {
+        Route.Dialer direct = loop -> {
+            PeerAddress address = nextAddress();
+            return Optional.of(new Route.Connection(
+                    environment.connections().open(address, loop),
+                    environment.reverseRules().mayAcceptFrom(address)));
+        };
+        Route.Dialer reverse = loop -> openReverse(urgency, loop).map(channel -> new Route.Connection(channel, false));
+        return new Route(
+                new PeerLink(environment, this, urgency, false, direct, new SendQueue(messagesMax, bytesMax), metrics),
+                new PeerLink(environment, this, urgency, true, reverse, new SendQueue(messagesMax, bytesMax), metrics));
+    }
+
+    private Optional<ManagedChannel> openReverse(Urgency urgency, EventLoop loop) {
+        return Optional.ofNullable(carriers.get(urgency))
+                .filter(carrier ->
+                        carrier.isOpen() && environment.reverseRules().maySendTo(addresses))
+                .map(carrier -> environment.reverseCalls().open(id, carrier, loop));
     }
 
     void start() {
-        urgent.start();
-        bulk.start();
+        urgent.direct().start();
+        bulk.direct().start();
+    }
+
+    /** The member has opened a message stream, and accepts reverse calls over its connection. */
+    void offerReverse(Urgency urgency, GuardedCall carrier) {
+        carriers.put(urgency, carrier);
+        route(urgency).reverse().restart();
+    }
+
+    private Route route(Urgency urgency) {
+        return urgency == Urgency.URGENT ? urgent : bulk;
+    }
+
+    /** Opens a connection for one long stream on {@link #loop}, in the direction that works. */
+    public ManagedChannel openConnection() {
+        return (bulk.isReversed() ? openReverse(Urgency.BULK, loop()) : Optional.<ManagedChannel>empty())
+                .orElseGet(() -> environment.connections().open(nextAddress(), loop()));
     }
 
     public MemberId id() {
@@ -59,7 +108,7 @@ public final class RemotePeer {
     }
 
     /** The address to try next: those of the membership, and those that the member itself named, in turn. */
-    public PeerAddress nextAddress() {
+    private PeerAddress nextAddress() {
         List<PeerAddress> all = new ArrayList<>(addresses);
         hints.stream().filter(hint -> !all.contains(hint)).forEach(all::add);
         return all.get(Math.floorMod(turn.getAndIncrement(), all.size()));
@@ -91,26 +140,52 @@ public final class RemotePeer {
     }
 
     private void reconnect(String why) {
-        urgent.reconnect(why);
-        bulk.reconnect(why);
+        for (Route route : List.of(urgent, bulk)) {
+            route.direct().reconnect(why);
+            // The new addresses may require a more secure connection.
+            route.reverse().restart();
+        }
     }
 
     /** The urgent connection lost all signs of life; what comes first over a new one is not to wait for the old one. */
-    void silent() {
-        bulk.reconnect("the peer stopped responding on the other connection");
+    void silent(boolean reverse) {
+        (reverse ? bulk.reverse() : bulk.direct()).reconnect("the peer stopped responding on the other connection");
     }
 
-    void refusedConnection() {
-        onRefused.accept(id);
+    /** On the event loop of the urgent links. */
+    boolean respondsInReverse() {
+        return urgent.reverse().responds();
+    }
+
+    /** Warns once each time that the reverse link has taken over. On the event loop of the urgent links. */
+    void logRoute() {
+        boolean reversed = urgent.isReversed();
+        if (reversed && !loggedAsReversed) {
+            LOG.warn(
+                    "cannot connect to member {}, so the connections that it has opened are used in both directions;"
+                            + " check its peer URLs {}, DNS and the firewall",
+                    id,
+                    addresses.stream().map(PeerAddress::url).toList());
+        }
+        loggedAsReversed = reversed;
+    }
+
+    void connected() {
+        everConnected = true;
+    }
+
+    /** An attempt to connect has failed. Returns whether the member was reported as gone. */
+    boolean reportIfGone() {
+        return everConnected && goneReporter.test(id);
     }
 
     void send(Urgency urgency, OutboundMessage message) {
-        (urgency == Urgency.URGENT ? urgent : bulk).send(message);
+        route(urgency).current().send(message);
     }
 
     /** A message is dropped that no member would take. */
     void tooLong(Urgency urgency, int bytesMax) {
-        (urgency == Urgency.URGENT ? urgent : bulk).lost(1);
+        route(urgency).direct().lost(1);
         LOG.warn(
                 "dropped a message to member {} because it exceeds {} bytes; raise the peer transport's {} on all members",
                 id,
@@ -120,7 +195,7 @@ public final class RemotePeer {
 
     /** The connection for calls; null while there is none and none is being made. */
     public ManagedChannel connectionForCalls() {
-        return bulk.usable();
+        return bulk.current().usable();
     }
 
     /** Calls that wait for answers of this member. */
@@ -130,7 +205,7 @@ public final class RemotePeer {
 
     /** The loop for a stream of its own. */
     public EventLoop loop() {
-        return bulk.loop();
+        return bulk.direct().loop();
     }
 
     PeerState state() {
@@ -138,13 +213,15 @@ public final class RemotePeer {
         long bulkSince = bulk.connectedSince();
         return urgentSince == 0 || bulkSince == 0
                 ? new PeerState(0, 0)
-                : new PeerState(Math.max(urgentSince, bulkSince), urgent.roundTripNanoseconds());
+                : new PeerState(
+                        Math.max(urgentSince, bulkSince), urgent.current().roundTripNanoseconds());
     }
 
     /** It is no peer any more. */
     void close() {
         urgent.close();
         bulk.close();
+        carriers.clear();
         metrics.gauges(() -> 0, () -> 0);
     }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +35,7 @@ public final class Roster implements Door.Guests {
     private static final int NEWCOMERS_MAX = 16;
 
     private final PeerEnvironment environment;
-    private final Consumer<MemberId> onRefused;
+    private final Predicate<MemberId> goneReporter;
     private final int messageBytesMax;
     private final Counter sentToUnknown;
     private final Map<MemberId, RemotePeer> peers = new ConcurrentHashMap<>();
@@ -42,9 +43,9 @@ public final class Roster implements Door.Guests {
     private volatile Membership membership = Membership.EMPTY;
     private boolean closed;
 
-    /** @param onRefused is told when a member that was connected before refuses a connection */
-    public Roster(PeerEnvironment environment, Consumer<MemberId> onRefused) {
-        this.onRefused = onRefused;
+    /** @param goneReporter is called when a member that was connected before cannot be reached, and returns whether it reported it as gone */
+    public Roster(PeerEnvironment environment, Predicate<MemberId> goneReporter) {
+        this.goneReporter = goneReporter;
         this.environment = environment;
         // The name and the lengths travel in the same message of gRPC.
         this.messageBytesMax = environment.settings().messageBytesMax() - 1_024;
@@ -126,7 +127,7 @@ public final class Roster implements Door.Guests {
         if (known != null) {
             return known;
         }
-        RemotePeer peer = new RemotePeer(id, addresses, environment, onRefused);
+        RemotePeer peer = new RemotePeer(id, addresses, environment, goneReporter);
         peers.put(id, peer);
         peer.start();
         return peer;

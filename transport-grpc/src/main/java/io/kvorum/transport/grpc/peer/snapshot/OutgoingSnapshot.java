@@ -18,6 +18,7 @@ import io.kvorum.transport.grpc.peer.message.RemotePeer;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -117,7 +118,7 @@ final class OutgoingSnapshot {
 
     private void connect() {
         if (!over) {
-            attempt = new Attempt(environment.connections().open(peer.nextAddress(), loop));
+            attempt = new Attempt(peer.openConnection());
             attempt.begin();
         }
     }
@@ -202,7 +203,9 @@ final class OutgoingSnapshot {
         void begin() {
             Metadata headers = environment.handshakes().introduction(Optional.of(peer.id()));
             headers.put(PeerHeaders.CHANNEL, channel);
-            watchdog = loop.scheduleWithFixedDelay(this::watch, SILENCE_SECONDS, SILENCE_SECONDS, TimeUnit.SECONDS);
+            long period =
+                    environment.timeout(Duration.ofSeconds(SILENCE_SECONDS)).toNanos();
+            watchdog = loop.scheduleWithFixedDelay(this::watch, period, period, TimeUnit.NANOSECONDS);
             call.start(this, headers);
             call.request(Integer.MAX_VALUE);
         }

@@ -72,6 +72,10 @@ final class EndedConnectionsTest {
     private PeerConnections connections(PeerEventLoops loops) {
         FixedPeerContext context = new FixedPeerContext(runtime, new MemberId(1), 1, "raft", List.of());
         return new PeerConnections(
-                new PeerSettings(BYTES, BYTES, BYTES), loops, new PeerSecurity(context), new OwnAddress(context));
+                new PeerSettings(BYTES, BYTES, BYTES),
+                loops,
+                new PeerSecurity(context),
+                new OwnAddress(context),
+                usual -> usual);
     }
 }

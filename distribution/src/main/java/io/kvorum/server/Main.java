@@ -25,6 +25,7 @@ import io.kvorum.server.runtime.SystemClock;
 import io.kvorum.server.wiring.Node;
 import io.kvorum.server.wiring.Supervisor;
 import io.kvorum.spi.ComponentException;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ import org.slf4j.event.Level;
 /** The server process: the only place that ends it. */
 public final class Main {
     private static final int OPEN_FILES_TOO_FEW = 150;
+    private static final String NEGATIVE_DNS_TTL = "networkaddress.cache.negative.ttl";
 
     private Main() {}
 
@@ -70,6 +72,10 @@ public final class Main {
         preset("io.netty.jfr.enabled", "false");
         // Chronicle makes formats for dates, for which Java would look through a thousand languages.
         preset("java.locale.providers", "SPI");
+        // The JDK's java.security caches failed lookups for ten seconds, and overrides the system property.
+        if ("10".equals(Security.getProperty(NEGATIVE_DNS_TTL))) {
+            Security.setProperty(NEGATIVE_DNS_TTL, System.getProperty("sun.net.inetaddr.negative.ttl", "1"));
+        }
         ProcessLogging.selectProvider();
     }
 

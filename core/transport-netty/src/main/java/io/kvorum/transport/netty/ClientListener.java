@@ -161,10 +161,8 @@ public final class ClientListener implements AutoCloseable {
         if (address.address() instanceof UnixDomainSocketAddress) {
             return bootstrap;
         }
-        return bootstrap
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true);
+        TcpKeepAlive.configure(bootstrap, loops.usesEpoll());
+        return bootstrap.option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true);
     }
 
     private void initialize(

@@ -71,6 +71,10 @@ public final class EventLoops implements AutoCloseable {
         return null;
     }
 
+    boolean usesEpoll() {
+        return epoll;
+    }
+
     Class<? extends ServerChannel> serverChannelType(SocketAddress address) {
         if (address instanceof UnixDomainSocketAddress) {
             return epoll ? EpollServerDomainSocketChannel.class : NioServerDomainSocketChannel.class;

@@ -21,7 +21,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -56,6 +58,30 @@ class ClientListenerTest {
             send(first, "goes on");
             assertThat(receive(first, 7)).isEqualTo("goes on");
             assertThat(metrics.gauge("kvorum_client_connections")).isEqualTo(2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIdleConnectionIsProbedEveryThirtySeconds(boolean epoll) throws Exception {
+        ClientListener listener = listener(epoll, 100, "http://127.0.0.1:0");
+        CompletableFuture<Channel> accepted = new CompletableFuture<>();
+        listener.register(new EchoProtocol("alpha", accepted::complete), Traffic.GRPC)
+                .open();
+        listener.bind();
+        try (Socket idle = socket(listener)) {
+            send(idle, "alpha ");
+
+            Map<String, Object> options = new HashMap<>();
+            accepted.get(60, TimeUnit.SECONDS)
+                    .config()
+                    .getOptions()
+                    .forEach((option, value) ->
+                            options.put(option.name().replaceFirst(".*#", "").replace("INTVL", "INTERVAL"), value));
+            assertThat(options)
+                    .containsEntry("SO_KEEPALIVE", true)
+                    .containsEntry("TCP_KEEPIDLE", 30)
+                    .containsEntry("TCP_KEEPINTERVAL", 30);
         }
     }
 

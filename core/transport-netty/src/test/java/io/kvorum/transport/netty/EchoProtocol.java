@@ -5,9 +5,14 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /** A protocol that begins with its name and a blank, and sends everything back. */
-record EchoProtocol(String name) implements ClientProtocol {
+record EchoProtocol(String name, Consumer<Channel> onInstall) implements ClientProtocol {
+    EchoProtocol(String name) {
+        this(name, connection -> {});
+    }
+
     @Override
     public String applicationProtocol() {
         return name;
@@ -30,6 +35,7 @@ record EchoProtocol(String name) implements ClientProtocol {
                 ctx.writeAndFlush(message);
             }
         });
+        onInstall.accept(connection);
         // Later is allowed too.
         connection.eventLoop().execute(begin);
     }

@@ -6,6 +6,7 @@ import io.kvorum.spi.consensus.ReplicatedStateMachine;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.consensus.SnapshotSource;
+import io.kvorum.spi.peer.PeerCallException;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
@@ -34,6 +36,10 @@ final class SnapshotSender {
 
     private static final Duration FIRST_DELAY = Duration.ofMillis(250);
     private static final int DOUBLINGS_MAX = 6;
+
+    /** After a follower has refused the rows too, only one of this many failures leads to rows again, because they are costly to prepare. */
+    private static final int FAILURES_PER_FALLBACK = 8;
+
     private static final SnapshotProgress PREPARING = new SnapshotProgress(0, 0, Duration.ZERO);
 
     private final NodeRuntime runtime;
@@ -52,13 +58,15 @@ final class SnapshotSender {
     /** The followers that have received the source, with their backlog when it was last checked. */
     private final TreeMap<MemberId, Long> replaying = new TreeMap<>();
 
-    /** The followers whose transfer of a source that is not portable has failed, until they have received another. */
+    /** The followers whose transfer of a source that is not portable has failed, until they have received or refused another. */
     private final TreeSet<MemberId> needPortable = new TreeSet<>();
+
+    private final TreeSet<MemberId> refusedPortable = new TreeSet<>();
 
     private final List<MemberId> waiting = new ArrayList<>();
     private final Map<MemberId, Supplier<SnapshotProgress>> progress = new ConcurrentSkipListMap<>();
     private SnapshotSource source;
-    private boolean unreadable;
+    private boolean outdated;
     private int users;
     private boolean making;
     private long madeAt;
@@ -141,7 +149,7 @@ final class SnapshotSender {
     private boolean usable() {
         boolean young = runtime.clock().nanoseconds() - madeAt < AGE_MAX.toNanos();
         boolean suitable = source.isPortable() || !isPortableNeeded();
-        return young && suitable && !unreadable && source.meta().index() >= writer.releasedIndex();
+        return young && suitable && !outdated && source.meta().index() >= writer.releasedIndex();
     }
 
     private boolean isPortableNeeded() {
@@ -194,7 +202,7 @@ final class SnapshotSender {
             return;
         }
         source = made;
-        unreadable = false;
+        outdated = false;
         madeAt = runtime.clock().nanoseconds();
         usedAt = madeAt;
         writer.holdFrom(made.meta().index());
@@ -218,13 +226,14 @@ final class SnapshotSender {
 
     private void sent(MemberId follower, SnapshotTransfer transfer, Throwable failure) {
         SnapshotMeta meta = transfer.meta();
-        unreadable |= transfer.isUnreadable();
+        outdated |= transfer.isUnreadable();
         progress.remove(follower);
         users--;
         usedAt = runtime.clock().nanoseconds();
         if (failure == null) {
             failures.remove(follower);
             needPortable.remove(follower);
+            refusedPortable.remove(follower);
             replaying.put(follower, Long.MAX_VALUE);
             busy.remove(follower);
             ended.ended(follower, meta.index());
@@ -235,11 +244,23 @@ final class SnapshotSender {
                     meta.index(),
                     failure.getMessage());
             if (!transfer.isPortable()) {
-                needPortable.add(follower);
+                if (!refusedPortable.contains(follower)
+                        || failures.getOrDefault(follower, 0) % FAILURES_PER_FALLBACK == 0) {
+                    needPortable.add(follower);
+                }
+            } else if (isRefusal(failure) && needPortable.remove(follower)) {
+                // The follower may have space for an image, but not for the rows.
+                refusedPortable.add(follower);
+                outdated = true;
             }
             tryLater(follower);
         }
         serve();
+    }
+
+    private static boolean isRefusal(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof PeerCallException call && call.outcome() == PeerCallException.Outcome.REFUSED;
     }
 
     /** Tells the core after a while; if the follower is still behind and can be reached, it asks again. */

@@ -14,6 +14,7 @@ import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.consensus.SnapshotProgress;
 import io.kvorum.spi.consensus.SnapshotSink;
 import io.kvorum.spi.consensus.SnapshotSource;
+import io.kvorum.spi.peer.PeerCallException;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -125,6 +126,22 @@ final class SnapshotSenderTest {
         sendings.get(0).done().complete(null);
         simulation.runFor(Duration.ofSeconds(1));
         assertThat(sendings.get(2).source().isPortable()).isTrue();
+    }
+
+    @Test
+    void imagesAreTriedAgainAfterTheFollowerHasRefusedTheRowsToo() {
+        hasImages = true;
+
+        for (int attempt = 0; attempt < 11; attempt++) {
+            send().done()
+                    .completeExceptionally(
+                            new PeerCallException(PeerCallException.Outcome.REFUSED, "not enough disk space"));
+            simulation.runFor(Duration.ofSeconds(20));
+        }
+
+        assertThat(sendings)
+                .extracting(sending -> sending.source().isPortable())
+                .containsExactly(false, true, false, false, false, false, false, false, false, true, false);
     }
 
     private Sending send() {

@@ -31,6 +31,8 @@ final class ChronicleAppender implements SegmentAppender {
     private final Path directory;
     private final boolean verifies;
     private long end;
+    private byte lastByte;
+    private volatile boolean flushed;
 
     ChronicleAppender(Volume files, Path directory, long segmentBytes, boolean verifies) {
         this.directory = directory;
@@ -59,6 +61,10 @@ final class ChronicleAppender implements SegmentAppender {
     @Override
     public long append(byte[] head, int headOffset, int headLength, Bytes... payload) {
         long previousEnd = end;
+        if (flushed && previousEnd != 0) {
+            flushed = false;
+            awaitWritable();
+        }
         long position = write(head, headOffset, headLength, payload);
         try {
             if (previousEnd == 0) {
@@ -71,6 +77,18 @@ final class ChronicleAppender implements SegmentAppender {
             throw new UncheckedIOException(failure);
         }
         return position;
+    }
+
+    /**
+     * Rewrites the last byte of the file's content through a system call. A frozen file system blocks that call, and only this thread waits.
+     * If it blocked a write to mapped memory instead, the thread could reach no safepoint, and the whole JVM would stop.
+     */
+    private void awaitWritable() {
+        try {
+            pages.file().write(ByteBuffer.wrap(new byte[] {lastByte}), end - 1);
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot write to " + directory, failure);
+        }
     }
 
     /** Chronicle creates world-readable files with the first record. */
@@ -118,6 +136,7 @@ final class ChronicleAppender implements SegmentAppender {
                     bytes.write(part.array(), part.offset(), part.length());
                 }
                 end = bytes.writePosition();
+                lastByte = bytes.readByte(end - 1);
                 return position;
             } catch (Throwable failure) {
                 // Closing would otherwise publish the part that was written
@@ -129,7 +148,9 @@ final class ChronicleAppender implements SegmentAppender {
 
     /** What was appended is in mapped memory, which is the file's. */
     @Override
-    public void flush() {}
+    public void flush() {
+        flushed = true;
+    }
 
     @Override
     public long end() {

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One member has a disk or network problem, in virtual time. */
 @Tag("slow")
@@ -204,6 +205,32 @@ final class ProgressSimulationTest {
 
     private static void leaveFree(ThreeMembers cluster, int bytes) {
         cluster.nodes.forEach(node -> node.disk().setCapacity(node.disk().used() + bytes));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aWriteThatAFullLeaderRejectsIsRepeatedAfterTheHandover(int node) {
+        ThreeMembers cluster = new ThreeMembers(1, DefaultParts.raft());
+        SimulatedNode leader = cluster.nodes.get(0);
+        leader.disk().setCapacity(leader.disk().used() + 50_000);
+
+        cluster.call(node, ThreeMembers.put(1));
+
+        assertThat(cluster.leader()).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aLeaderWithAStalledLogPassesOverAStalledFollower(int stalled) {
+        ThreeMembers cluster = new ThreeMembers(1, DefaultParts.raft());
+        cluster.nodes.get(stalled).runtime().setLaneDelay("apply", MINUTE);
+        cluster.simulation.runFor(Duration.ofSeconds(5));
+
+        cluster.nodes.get(0).setSyncTime(MINUTE);
+        cluster.send(0, ThreeMembers.put(1));
+        cluster.simulation.runFor(Duration.ofSeconds(2));
+
+        assertThat(cluster.leader()).isEqualTo(3 - stalled);
     }
 
     @Test

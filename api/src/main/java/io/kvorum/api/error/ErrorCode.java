@@ -199,7 +199,13 @@ public enum ErrorCode {
     /** A write during a transfer of leadership; it never entered the log. */
     PROPOSAL_DROPPED(StatusCode.UNKNOWN, "raft proposal dropped", Retry.SAFE),
     /** A health check of a service that is not there (R392). */
-    UNKNOWN_SERVICE(StatusCode.NOT_FOUND, "unknown service", Retry.NEVER);
+    UNKNOWN_SERVICE(StatusCode.NOT_FOUND, "unknown service", Retry.NEVER),
+    /**
+     * The member applies no entries although others do. etcd has no such error. Its clients repeat reads and streams at another member
+     * after this one, whereas {@link #NO_LEADER} would close their watches and sessions.
+     */
+    MEMBER_LAGGING(
+            StatusCode.UNAVAILABLE, "this member is not keeping up with its cluster; use another member", Retry.SAFE);
 
     private static final Map<String, ErrorCode> BY_TEXT = new HashMap<>();
 

@@ -93,6 +93,7 @@ class ErrorCodeTest {
             LEADER_FIELD_MISSING|Unknown|"leader" field must be provided
             PROPOSAL_DROPPED|Unknown|raft proposal dropped
             UNKNOWN_SERVICE|NotFound|unknown service
+            MEMBER_LAGGING|Unavailable|this member is not keeping up with its cluster; use another member
             """;
 
     @Test
@@ -107,7 +108,7 @@ class ErrorCodeTest {
             actual.put(code.name(), code.status().label() + " " + code.text());
         }
         assertThat(actual).isEqualTo(expected);
-        assertThat(actual).hasSize(63 + 14);
+        assertThat(actual).hasSize(64 + 14);
     }
 
     @Test
@@ -145,6 +146,7 @@ class ErrorCodeTest {
                         ErrorCode.UNHEALTHY,
                         ErrorCode.NOT_PRIMARY_LESSOR,
                         ErrorCode.ELECTION_NO_LEADER,
+                        ErrorCode.MEMBER_LAGGING,
                         ErrorCode.PROPOSAL_DROPPED);
     }
 

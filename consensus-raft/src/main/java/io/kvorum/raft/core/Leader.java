@@ -24,7 +24,6 @@ import java.util.Optional;
 final class Leader extends Role {
     private final Replication replication;
     private final ReadRounds reads;
-    private final LackOfSpace lackOfSpace;
     private final SlowLog slowLog;
     private final LeaderProposals proposals;
     private Optional<MemberId> transferTarget = Optional.empty();
@@ -37,7 +36,6 @@ final class Leader extends Role {
         this.reads = new ReadRounds(member);
         this.proposals =
                 new LeaderProposals(member, member.beginForwardGate(), () -> transferTarget.isPresent() || leaving);
-        this.lackOfSpace = new LackOfSpace(member, replication);
         this.slowLog = new SlowLog(member, replication);
     }
 
@@ -82,14 +80,13 @@ final class Leader extends Role {
             return;
         }
         if (disk == SlowLog.Verdict.TRANSFER && transferTarget.isEmpty() && !leaving) {
-            member.outbox().stepDown(StepDown.SLOWER_THAN_OTHERS);
-            transferLeadership(slowLog.successor());
+            slowLog.successor().ifPresent(successor -> {
+                member.outbox().stepDown(StepDown.SLOWER_THAN_OTHERS);
+                transferLeadership(successor);
+            });
         }
         if (member.hasCommittedInTerm()) {
             member.led();
-        }
-        if (transferTarget.isEmpty() && !leaving) {
-            lackOfSpace.tick();
         }
         replication.tickDepartures();
         replication.beginRound();
@@ -102,7 +99,7 @@ final class Leader extends Role {
 
     /** Lets somebody campaign at once who has everything, if there is one. */
     void handOver() {
-        for (MemberId voter : member.membership().voters()) {
+        for (MemberId voter : member.preferredSuccessors()) {
             if (replication.hasAll(voter)) {
                 member.outbox().send(voter, new Message.TimeoutNow(member.term()));
                 return;
@@ -229,7 +226,7 @@ final class Leader extends Role {
      * meanwhile, and its machine hears of the removal afterwards, as it is the end of the member.
      */
     private void leaveToHeir() {
-        for (MemberId voter : member.membership().voters()) {
+        for (MemberId voter : member.preferredSuccessors()) {
             if (replication.hasAll(voter) && replication.progress(voter).knownCommit() >= member.membershipIndex()) {
                 leaving = false;
                 member.releaseHeld();

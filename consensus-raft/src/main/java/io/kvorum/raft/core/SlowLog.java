@@ -1,8 +1,7 @@
 package io.kvorum.raft.core;
 
-import io.kvorum.replication.log.LogStall;
 import io.kvorum.spi.MemberId;
-import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * Decides when a leader gives up leadership because its disk is slow. The leader compares its sync latency with that of a majority of the
@@ -24,7 +23,6 @@ final class SlowLog {
 
     private final MemberState member;
     private final Replication replication;
-    private final LogStall stall;
     private final Latency own = new Latency();
     private final Latency others = new Latency();
     private int slowSamples;
@@ -33,7 +31,6 @@ final class SlowLog {
     SlowLog(MemberState member, Replication replication) {
         this.member = member;
         this.replication = replication;
-        this.stall = new LogStall(member.log().pipeline(), member.settings().electionTicks());
     }
 
     Verdict tick() {
@@ -46,7 +43,7 @@ final class SlowLog {
                 slowSamplesMax = Math.max(SLOW_SAMPLES, slowSamplesMax - 1);
             }
         }
-        if (stall.tick() && acknowledged > stored && stall.ticks() > 2L * others.ticks()) {
+        if (member.isLogStalled() && acknowledged > stored && own.ticks() > 2L * others.ticks()) {
             return Verdict.STEP_DOWN;
         }
         if (slowSamples < slowSamplesMax) {
@@ -57,13 +54,12 @@ final class SlowLog {
         return Verdict.TRANSFER;
     }
 
-    /** The other voter with the longest log. Call it only after {@link Verdict#TRANSFER}. */
-    MemberId successor() {
-        return member.membership().voters().stream()
-                .filter(voter -> !voter.equals(member.self()))
-                .max(Comparator.comparingLong(
-                        voter -> replication.progress(voter).match()))
-                .orElseThrow();
+    /** The preferred successor among the members that make the others' majority fast. */
+    Optional<MemberId> successor() {
+        long acknowledged = replication.majorityMatchOfOthers();
+        return member.preferredSuccessors().stream()
+                .filter(voter -> replication.progress(voter).match() >= acknowledged)
+                .findFirst();
     }
 
     /** Times one entry after another, from its append until it is durable. */

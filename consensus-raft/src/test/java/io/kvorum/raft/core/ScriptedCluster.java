@@ -8,11 +8,13 @@ import io.kvorum.replication.protocol.Limits;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +62,14 @@ final class ScriptedCluster {
             case "fast-disks" -> slowDisks.clear();
             case "log-full" -> member(words[1]).core.logLacksSpace(true);
             case "log-has-room" -> member(words[1]).core.logLacksSpace(false);
+            case "log-stalled" ->
+                member(words[1])
+                        .core
+                        .condition(new MemberCondition(
+                                true,
+                                Arrays.stream(words, 2, words.length)
+                                        .map(id -> new MemberId(number(id)))
+                                        .toList()));
             case "crash" -> crash(number(words[1]));
             case "propose" -> propose(member(words[1]), words);
             case "read" -> {

@@ -7,6 +7,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.ProposalKind;
 import java.util.ArrayDeque;
@@ -79,6 +80,8 @@ final class SlowDisksTest {
                 leader().ifPresent(host -> host.member.core.propose(Bytes.utf8("write"), ProposalKind.CLIENT));
             }
             for (Host host : hosts) {
+                host.member.core.condition(
+                        new MemberCondition(host.syncing > 0 && host.syncTicks - host.ticksLeft >= 10, List.of()));
                 host.member.core.tick();
                 host.ticksLeft--;
                 host.work();

@@ -46,16 +46,29 @@ final class CallGate {
     private final KnownLeader leader;
     private final Callers callers;
     private final ReadGate gate;
+    private final LeaderStreams streams;
     private final boolean data;
-
     /** @param data whether the calls are about rows: a member whose rows are wrong does not serve them (R320) */
-    CallGate(MemberId self, ClusterState cluster, KnownLeader leader, Callers callers, ReadGate gate, boolean data) {
+    CallGate(
+            MemberId self,
+            ClusterState cluster,
+            KnownLeader leader,
+            Callers callers,
+            ReadGate gate,
+            LeaderStreams streams,
+            boolean data) {
+        this.streams = streams;
         this.self = self;
         this.cluster = cluster;
         this.leader = leader;
         this.callers = callers;
         this.gate = gate;
         this.data = data;
+    }
+
+    /** Every streaming RPC starts through this. */
+    LeaderStreams streams() {
+        return streams;
     }
 
     private static Need same(Need one, Need other) {

@@ -58,6 +58,7 @@ final class Core {
     final SpaceCheck space;
     final StateMemory memory;
     final ProgressMonitor progress;
+    final LeaderStreams streams;
     final ReadLanes readLanes;
 
     /** Loads the state from the storage; blocks on disk I/O. */
@@ -98,7 +99,8 @@ final class Core {
         this.timeouts = new TimeoutReasons(config, runtime.clock(), leader, state.cluster(), peers);
         this.memory = new StateMemory(
                 state, new StateMemory.Limit(self, config.limits().stateMemoryBytes()), runtime.metrics());
-        this.progress = new ProgressMonitor(config, runtime, applyLane, state.cluster(), peers, memory);
+        this.progress = new ProgressMonitor(config, runtime, applyLane, state.cluster(), leader, peers, memory);
+        this.streams = new LeaderStreams(progress::condition);
         this.proposals = new Proposals(
                 config,
                 runtime,
@@ -107,7 +109,8 @@ final class Core {
                 timeouts::of,
                 version -> state.cluster().view().agreesOn(version),
                 state.cluster()::isEnabled,
-                new HeapCheck(memory));
+                new HeapCheck(memory),
+                progress::condition);
         this.space = new SpaceCheck(
                 config,
                 runtime,
@@ -132,7 +135,12 @@ final class Core {
     /** @param timeout how long a read may wait at the gate */
     ReadGate readGate(String lane, LaneKind kind, Consensus consensus, Duration timeout) {
         return new ReadGate(
-                runtime, runtime.lane(lane, GATE_CAPACITY, kind), consensus, state::publishedIndex, timeout);
+                runtime,
+                runtime.lane(lane, GATE_CAPACITY, kind),
+                consensus,
+                state::publishedIndex,
+                progress::condition,
+                timeout);
     }
 
     private void proposeExpiry(long lease, long term) {

@@ -32,21 +32,26 @@ record DeclaredRpcs(CallGate calls) {
                     calls.admit(context, rpc.need(), reply, caller -> unary.call(service, context, request, reply));
         }
         if (rpc.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
-            return (Rpc.ServerStream<S, Q, A>) (service, context, request, sink) -> calls.admit(
-                    context,
-                    rpc.need(),
-                    CallGate.refusing(sink),
-                    caller -> stream.call(service, context, request, sink));
+            return (Rpc.ServerStream<S, Q, A>) (service, context, request, sink) -> calls.streams()
+                    .serverStream(
+                            context,
+                            sink,
+                            (call, responses) -> calls.admit(
+                                    call,
+                                    rpc.need(),
+                                    CallGate.refusing(responses),
+                                    caller -> stream.call(service, call, request, responses)));
         }
         Rpc.BothWays<S, Q, A> stream = (Rpc.BothWays<S, Q, A>) rpc.call();
-        return (Rpc.BothWays<S, Q, A>) (service, context, sink) -> {
-            HeldStream<Q> held = new HeldStream<>(context, sink) {};
-            calls.admit(
-                    context,
-                    rpc.need(),
-                    CallGate.refusing(sink),
-                    caller -> held.begin(stream.open(service, context, sink)));
-            return held;
-        };
+        return (Rpc.BothWays<S, Q, A>) (service, context, sink) -> calls.streams()
+                .bothWays(context, sink, (call, responses) -> {
+                    HeldStream<Q> held = new HeldStream<>(call, responses) {};
+                    calls.admit(
+                            call,
+                            rpc.need(),
+                            CallGate.refusing(responses),
+                            caller -> held.begin(stream.open(service, call, responses)));
+                    return held;
+                });
     }
 }

@@ -25,6 +25,7 @@ import io.kvorum.engine.join.CorruptionRecovery;
 import io.kvorum.engine.join.JoinContext;
 import io.kvorum.engine.join.Joins;
 import io.kvorum.engine.maintenance.AutomaticCompaction;
+import io.kvorum.engine.progress.Condition;
 import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
@@ -236,7 +237,7 @@ public final class Engine {
 
     private void activate(Feature feature) {
         FeatureActivation activation = new FeatureActivation(
-                feature, core.self, core.runtime, core.applyLane, core.state.cluster(), peers, core.proposals);
+                feature, core.config, core.runtime, core.applyLane, core.state.cluster(), peers, core.proposals);
         features.add(activation);
         components.add(activation);
     }
@@ -245,7 +246,8 @@ public final class Engine {
     public void start(Consensus consensus) {
         ReadGate gate = core.readGate(
                 "read-gate", LaneKind.CALLS, consensus, core.config.timing().requestTimeout());
-        ReadGate leaseGate = core.readGate("lease-gate", LaneKind.UPKEEP, consensus, Duration.ofSeconds(1));
+        ReadGate leaseGate = core.readGate(
+                "lease-gate", LaneKind.UPKEEP, consensus, core.config.timing().peerTimeout(Duration.ofSeconds(1)));
         NodeStatisticsService statistics = new NodeStatisticsService(core, consensus, waiters);
         components.add(gate, leaseGate, statistics);
         peerServices.start(consensus, gate);
@@ -277,11 +279,18 @@ public final class Engine {
         ClusterMeters.registerLeadership(core.runtime.metrics(), consensus);
         new AutomaticCompaction(core.runtime, core.applyLane, core.leader, core.state.keys(), core.proposals)
                 .start(core.config.compaction().retention());
-        core.progress.start(new ProgressMonitor.Sources(
-                consensus, applier.flushes(), core.state.keys()::spilledBatches, core.space::lacksDiskSpace));
+        core.progress.start(
+                new ProgressMonitor.Sources(
+                        consensus,
+                        applier.flushes(),
+                        core.state::publishedIndex,
+                        core.state.keys()::spilledBatches,
+                        core.space::lacksDiskSpace),
+                core.streams::onCondition);
+        ready.thenRun(core.progress::onServing);
         corruption.start();
         joins.start();
-        watches.watchLeader();
+        watches.checkAccessPeriodically();
     }
 
     private Joins openJoins(Consensus consensus, ReadGate gate, CorruptionChecks corruption) {
@@ -318,6 +327,11 @@ public final class Engine {
      */
     public boolean isRemoved() {
         return ownRemoval.isApplied();
+    }
+
+    /** The other voters, in the order in which they should take over from this member as leader. Any thread. */
+    public List<MemberId> successors() {
+        return core.progress.condition().successors(Condition.Fitness.UNFIT);
     }
 
     /** The IDs that the cluster has removed, as far as this member has applied. Any thread. */

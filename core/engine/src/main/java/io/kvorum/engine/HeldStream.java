@@ -23,7 +23,7 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     private final Sink<?> sink;
     private final StreamBacklog backlog;
     private volatile Runnable demandSignal = () -> {};
-
+    private volatile Runnable closeAction = () -> {};
     /** Set when all that was kept has been said. */
     private volatile ClientStream<Q> begun;
 
@@ -37,6 +37,11 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     HeldStream(RequestContext context, Sink<?> sink) {
         this.backlog = new StreamBacklog(context.memory());
         this.sink = sink;
+    }
+
+    /** Sets what {@link #close} does besides. Before the transport gets this stream. */
+    final void onClose(Runnable action) {
+        closeAction = action;
     }
 
     /** Goes on with the stream itself. Once. */
@@ -103,6 +108,7 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
 
     @Override
     public final synchronized void close() {
+        closeAction.run();
         closed = true;
         backlog.close();
         said.clear();

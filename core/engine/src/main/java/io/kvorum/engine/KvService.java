@@ -157,6 +157,10 @@ final class KvService implements Kv {
 
     @Override
     public void rangeStream(RequestContext context, RangeRequest request, Sink<RangeStreamAnswer> sink) {
+        calls.streams().serverStream(context, sink, (call, chunks) -> admitStream(call, request, chunks));
+    }
+
+    private void admitStream(RequestContext context, RangeRequest request, Sink<RangeStreamAnswer> sink) {
         Reply<Void> refusal = CallGate.refusing(sink);
         if (calls.admits(context, refusal) && CallGate.passes(() -> RequestValidation.checkStream(request), refusal)) {
             calls.identify(context, request, refusal, caller -> stream(context, caller, request, sink));

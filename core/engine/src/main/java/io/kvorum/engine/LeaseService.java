@@ -100,6 +100,10 @@ final class LeaseService implements Lease {
 
     @Override
     public KeepAliveStream keepAlive(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
+        return calls.streams().bothWays(context, sink, this::admitRenewals);
+    }
+
+    private HeldRenewals admitRenewals(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
         HeldRenewals stream = new HeldRenewals(context, sink);
         calls.admit(
                 context,

@@ -186,7 +186,12 @@ final class MaintenanceService implements Maintenance {
 
     @Override
     public void snapshot(RequestContext context, SnapshotRequest request, Sink<SnapshotResponse> sink) {
-        calls.admitAtLearner(context, request, CallGate.refusing(sink), caller -> backups.send(context, sink));
+        calls.streams()
+                .serverStream(
+                        context,
+                        sink,
+                        (call, chunks) -> calls.admitAtLearner(
+                                call, request, CallGate.refusing(chunks), caller -> backups.send(call, chunks)));
     }
 
     @Override

@@ -64,7 +64,7 @@ record ServiceWiring(
 
     /** @param data whether the calls are refused while this member is marked corrupt */
     CallGate calls(boolean data) {
-        return new CallGate(core.self, cluster(), core.leader, core.callers, gate, data);
+        return new CallGate(core.self, cluster(), core.leader, core.callers, gate, core.streams, data);
     }
 
     private ClusterState cluster() {
@@ -79,12 +79,14 @@ record ServiceWiring(
         Kv kv = kv(calls);
         Lease lease = lease(calls);
         Watch watch = new WatchService(calls, watches);
+        GatedRecipes recipes =
+                new GatedRecipes(adminCalls, new LockService(kv, lease, watch), new ElectionService(kv, lease, watch));
         return Services.builder()
                 .add(Kv.class, kv)
                 .add(Lease.class, lease)
                 .add(Watch.class, watch)
-                .add(Lock.class, new LockService(kv, lease, watch))
-                .add(Election.class, new ElectionService(kv, lease, watch))
+                .add(Lock.class, recipes)
+                .add(Election.class, recipes)
                 .add(
                         Cluster.class,
                         new ClusterService(

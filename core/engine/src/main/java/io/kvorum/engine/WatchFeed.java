@@ -17,8 +17,6 @@ final class WatchFeed implements Component {
                 core.runtime,
                 core.state.keys(),
                 core::header,
-                () -> core.state.cluster().view().isLearner(core.self),
-                core.leader::isKnown,
                 new UserWatchGuard(core.callers, core.state.users()),
                 WatchLimits.of(
                                 core.config.limits().requestBytesMax(),
@@ -30,12 +28,11 @@ final class WatchFeed implements Component {
         return hub;
     }
 
-    /** Once per election timeout, tells the hub whether a leader is known (R188), and checks for expired identities. */
-    void watchLeader() {
+    /** Checks for expired identities once per election timeout. */
+    void checkAccessPeriodically() {
         core.runtime.schedule(core.applyLane, core.config.timing().electionTimeout(), () -> {
-            hub.leaderState(core.leader.isKnown());
             hub.checkAccess();
-            watchLeader();
+            checkAccessPeriodically();
         });
     }
 

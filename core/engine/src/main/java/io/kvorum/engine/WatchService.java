@@ -11,9 +11,15 @@ import io.kvorum.api.etcdserverpb.WatchRequest;
 record WatchService(CallGate calls, Watch hub) implements Watch {
     @Override
     public WatchStream open(RequestContext context, Sink<WatchAnswer> sink) {
+        return calls.streams().bothWays(context, sink, this::admit);
+    }
+
+    private HeldWatches admit(RequestContext context, Sink<WatchAnswer> sink) {
         HeldWatches stream = new HeldWatches(context, sink);
-        // A wrong token is told per watcher, and the stream goes on (R168).
-        calls.awaitToken(context, CallGate.refusing(sink), () -> stream.begin(hub.open(context, sink)));
+        if (calls.admits(context, CallGate.refusing(sink))) {
+            // A wrong token is told per watcher, and the stream goes on (R168).
+            calls.awaitToken(context, CallGate.refusing(sink), () -> stream.begin(hub.open(context, sink)));
+        }
         return stream;
     }
 

@@ -113,7 +113,7 @@ class NeedsOfRpcsTest {
 
     /** The request about what is there: key k, lease 1, the user and his role. */
     @SuppressWarnings("unchecked")
-    private static <Q extends Message> Q filled(Q request, RequestContext context) {
+    static <Q extends Message> Q filled(Q request, RequestContext context) {
         Message.Builder filled = request.toBuilder();
         for (FieldDescriptor field : request.getDescriptorForType().getFields()) {
             Function<Object, Message.Builder> set = value -> filled.setField(field, value);

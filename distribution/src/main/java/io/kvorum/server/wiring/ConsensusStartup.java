@@ -4,16 +4,14 @@ import com.google.inject.Injector;
 import io.kvorum.engine.Engine;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Configuration.ChosenParts;
-import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.member.Handover;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.consensus.Consensus;
-import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.PeerTransport;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Starts consensus and the engine, and registers their shutdown order. Shared by a serving member and a restore. */
 final class ConsensusStartup {
@@ -46,23 +44,17 @@ final class ConsensusStartup {
         parts.consensus().run(() -> engine.start(consensus));
     }
 
-    private static void handOver(Injector injector, Engine engine, ThreadedNodeRuntime runtime) throws Exception {
+    private static void handOver(Injector injector, Engine engine, ThreadedNodeRuntime runtime) {
         if (runtime.halted().toCompletableFuture().isDone()) {
             return; // The lanes have stopped, so leadership cannot be transferred.
         }
-        CompletableFuture<Membership> membership = new CompletableFuture<>();
-        boolean offered = engine.machine()
-                .lane()
-                .offer(() -> membership.complete(engine.machine().applied().membership()));
-        if (offered) {
-            new Handover(
-                            injector.getInstance(NodeIdentity.class).memberId(),
-                            injector.getInstance(Consensus.class),
-                            injector.getInstance(PeerTransport.class),
-                            membership.get(HANDOVER_TIMEOUT.toSeconds(), TimeUnit.SECONDS),
-                            HANDOVER_TIMEOUT)
-                    .run();
-        }
+        long electionMillis = injector.getInstance(Configuration.class).get(MemberSettings.ELECTION_TIMEOUT);
+        new Handover(
+                        injector.getInstance(Consensus.class),
+                        injector.getInstance(PeerTransport.class),
+                        engine.successors(),
+                        Duration.ofMillis(Math.max(HANDOVER_TIMEOUT.toMillis(), electionMillis)))
+                .run();
     }
 
     /** Only the apply lane writes to the storage. After a halt that lane has stopped, so this thread closes the storage. */

@@ -5,6 +5,7 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.LogProgress;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalKind;
@@ -83,6 +84,11 @@ public class ConsensusDecorator implements Consensus {
     @Override
     public void close() {
         consensus.close();
+    }
+
+    @Override
+    public void onCondition(MemberCondition condition) {
+        consensus.onCondition(condition);
     }
 
     @Override

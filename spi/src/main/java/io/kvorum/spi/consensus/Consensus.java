@@ -92,6 +92,13 @@ public interface Consensus extends AutoCloseable {
         return LogProgress.IDLE;
     }
 
+    /**
+     * Reports the member's condition whenever it changes, after {@link #start}. An algorithm that gives up leadership by itself should choose
+     * among its successors. Never blocks.
+     */
+    @Experimental
+    default void onCondition(MemberCondition condition) {}
+
     /** Stops taking part. Waits for what is being written. May be repeated. */
     @Override
     void close();

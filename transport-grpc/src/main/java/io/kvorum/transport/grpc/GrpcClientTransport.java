@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +74,7 @@ final class GrpcClientTransport implements ClientTransport {
 
     @Override
     public void serve(Services services) {
-        HealthService health = new HealthService(services.find(NodeHealth.class)
-                .<BooleanSupplier>map(node -> node::isLearner)
-                .orElse(() -> false));
+        HealthService health = new HealthService(services.find(NodeHealth.class));
         List<ServedMethod<?, ?>> methods = new ServerMethods(environment).of(services, health);
         if (stack == Http2Stack.GRPC_JAVA) {
             server = startLibrary(methods);

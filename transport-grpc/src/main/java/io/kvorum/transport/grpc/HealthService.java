@@ -5,11 +5,12 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthProto;
+import io.kvorum.api.NodeHealth;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 
 /**
  * gRPC's own health service (R392): the server as a whole, named by the empty text, serves from the moment its port
@@ -21,16 +22,26 @@ final class HealthService {
     private static final HealthCheckResponse SERVING = status(ServingStatus.SERVING);
     private static final HealthCheckResponse SERVICE_UNKNOWN = status(ServingStatus.SERVICE_UNKNOWN);
 
-    private final BooleanSupplier learner;
+    private final Optional<NodeHealth> node;
 
-    /** @param learner whether the member is a learner now; asked from event loops, must not block */
-    HealthService(BooleanSupplier learner) {
-        this.learner = learner;
+    HealthService(Optional<NodeHealth> node) {
+        this.node = node;
+    }
+
+    /** As for every other RPC (R284, R187). A stalled member counts as having no leader, so that clients can probe with this service. */
+    private Optional<ErrorCode> refusal(RequestContext context) {
+        if (node.filter(NodeHealth::isLearner).isPresent()) {
+            return Optional.of(ErrorCode.NOT_SUPPORTED_FOR_LEARNER);
+        }
+        return node.filter(health -> context.requireLeader()
+                        && (!health.hasLeader() || health.stall().isPresent()))
+                .map(health -> ErrorCode.NO_LEADER);
     }
 
     void check(RequestContext context, HealthCheckRequest request, Reply<HealthCheckResponse> reply) {
-        if (learner.getAsBoolean()) {
-            reply.fail(ErrorCode.NOT_SUPPORTED_FOR_LEARNER.exception());
+        Optional<ErrorCode> refusal = refusal(context);
+        if (refusal.isPresent()) {
+            reply.fail(refusal.get().exception());
         } else if (request.getService().isEmpty()) {
             reply.complete(SERVING);
         } else {
@@ -39,9 +50,10 @@ final class HealthService {
     }
 
     /** Tells the present state; the stream stays open for changes, of which there are none yet but the end. */
-    void watch(HealthCheckRequest request, Sink<HealthCheckResponse> sink) {
-        if (learner.getAsBoolean()) {
-            sink.fail(ErrorCode.NOT_SUPPORTED_FOR_LEARNER.exception());
+    void watch(RequestContext context, HealthCheckRequest request, Sink<HealthCheckResponse> sink) {
+        Optional<ErrorCode> refusal = refusal(context);
+        if (refusal.isPresent()) {
+            sink.fail(refusal.get().exception());
         } else {
             sink.offer(request.getService().isEmpty() ? SERVING : SERVICE_UNKNOWN);
         }

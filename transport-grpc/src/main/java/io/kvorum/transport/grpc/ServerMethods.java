@@ -39,7 +39,7 @@ final class ServerMethods {
                 HealthService.DESCRIPTOR.findMethodByName("Watch"),
                 HealthCheckRequest.getDefaultInstance(),
                 MethodType.SERVER_STREAMING,
-                (context, sink) -> new SingleRequest<>(request -> health.watch(request, sink), sink)));
+                (context, sink) -> new SingleRequest<>(request -> health.watch(context, request, sink), sink)));
         return methods;
     }
 

@@ -3,10 +3,12 @@ package io.kvorum.engine.admission;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.state.command.Operation;
+import java.util.Optional;
 
 /**
  * A caller that waits for its command to be applied.
@@ -25,8 +27,8 @@ public final class Pending<Q extends MessageLite, A> {
     private final long begunNanoseconds;
     private final long deadlineNanoseconds;
 
-    /** Whether it waits for somebody to lead, so that nobody has got the command. */
-    private volatile boolean parked;
+    /** Present while no leader has accepted the command: the error if that lasts until the deadline. */
+    private volatile Optional<ErrorCode> parked = Optional.empty();
 
     /** Whether the command came back in the log. */
     private volatile boolean executed;
@@ -105,11 +107,11 @@ public final class Pending<Q extends MessageLite, A> {
         attempt = next;
     }
 
-    boolean isParked() {
+    Optional<ErrorCode> parked() {
         return parked;
     }
 
-    void setParked(boolean nowParked) {
+    void setParked(Optional<ErrorCode> nowParked) {
         parked = nowParked;
     }
 
@@ -117,7 +119,7 @@ public final class Pending<Q extends MessageLite, A> {
         executed = true;
     }
 
-    /** See {@link HeapCheck#admit}. Before anybody else knows this. */
+    /** See {@link HeapCheck#admit}. Call it before this object is shared with other threads. */
     void admit(HeapCheck check) {
         growth = check.admit(context, operation, request);
         heap = check;

@@ -12,6 +12,7 @@ import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.ReadOnly;
+import io.kvorum.engine.progress.Condition;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -37,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Brings requests into the log and outcomes back to their callers.
@@ -67,7 +69,7 @@ public final class Proposals implements Component {
     private final Metrics.Counter failed;
     private final RequestTimes times;
     private final HeapCheck heap;
-
+    private final Supplier<Condition> condition;
     /** Commands that nobody has got yet, as nobody leads; each belongs to one in the table, which bounds them. */
     private final ConcurrentLinkedQueue<Long> parked = new ConcurrentLinkedQueue<>();
 
@@ -99,7 +101,9 @@ public final class Proposals implements Component {
             LongFunction<ErrorCode> timeoutReason,
             Predicate<String> agreedRelease,
             Predicate<Feature> enabledFeature,
-            HeapCheck heap) {
+            HeapCheck heap,
+            Supplier<Condition> condition) {
+        this.condition = condition;
         this.heap = heap;
         this.config = config;
         this.runtime = runtime;
@@ -155,6 +159,10 @@ public final class Proposals implements Component {
                     StatusCode.FAILED_PRECONDITION,
                     "outside users cannot write or log in until every member supports them; start, upgrade or remove the members that this member's log names",
                     Retry.NEVER));
+            return;
+        }
+        if (condition.get().lagging()) {
+            reply.fail(ErrorCode.MEMBER_LAGGING.exception());
             return;
         }
         long id = table.nextId();
@@ -346,7 +354,11 @@ public final class Proposals implements Component {
     /** The command will certainly not commit. */
     void fail(long id, ProposalFailure failure) {
         if (failure instanceof ProposalFailure.NotLeader) {
-            park(id);
+            park(id, ErrorCode.CONTEXT_DEADLINE_EXCEEDED);
+            return;
+        }
+        if (failure instanceof ProposalFailure.NoSpace && condition.get().mayFindSpace()) {
+            park(id, ErrorCode.NO_SPACE);
             return;
         }
         Pending<?, ?> pending = table.take(id);
@@ -359,11 +371,11 @@ public final class Proposals implements Component {
         }
     }
 
-    /** Nobody has got the command, so it may be proposed again as soon as somebody leads (R58). */
-    private void park(long id) {
+    /** Nobody has got the command, so it may be proposed again as soon as somebody leads (R58) who has space for it. */
+    private void park(long id, ErrorCode timeoutError) {
         Pending<?, ?> pending = table.peek(id);
         if (pending != null) {
-            pending.setParked(true);
+            pending.setParked(Optional.of(timeoutError));
             parked.add(id);
         }
     }
@@ -374,7 +386,7 @@ public final class Proposals implements Component {
             Long next = parked.poll();
             Pending<?, ?> pending = next == null ? null : table.peek(next);
             if (pending != null) {
-                pending.setParked(false);
+                pending.setParked(Optional.empty());
                 hand(pending);
             }
         }
@@ -404,9 +416,7 @@ public final class Proposals implements Component {
         Outcomes outcomes = new Outcomes();
         for (Pending<?, ?> late = table.takeExpired(now); late != null; late = table.takeExpired(now)) {
             failed.increment();
-            ErrorCode code = late.isParked()
-                    ? ErrorCode.CONTEXT_DEADLINE_EXCEEDED
-                    : timeoutReason.apply(late.begunNanoseconds());
+            ErrorCode code = late.parked().orElse(timeoutReason.apply(late.begunNanoseconds()));
             late.refuse(new KvorumException(code));
             outcomes.add(late);
         }

@@ -3,6 +3,7 @@ package io.kvorum.engine.cluster;
 import com.google.protobuf.Int64Value;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerChannel;
@@ -31,6 +32,7 @@ public final class FeatureActivation implements Component {
 
     private final Feature feature;
     private final MemberId self;
+    private final Duration callTimeout;
     private final NodeRuntime runtime;
     private final Lane lane;
     private final ClusterState cluster;
@@ -43,14 +45,15 @@ public final class FeatureActivation implements Component {
 
     public FeatureActivation(
             Feature feature,
-            MemberId self,
+            EngineConfig config,
             NodeRuntime runtime,
             Lane lane,
             ClusterState cluster,
             PeerTransport peers,
             Proposals proposals) {
         this.feature = feature;
-        this.self = self;
+        this.self = config.member().id();
+        this.callTimeout = config.timing().peerTimeout(CALL_TIMEOUT);
         this.runtime = runtime;
         this.lane = lane;
         this.cluster = cluster;
@@ -90,7 +93,7 @@ public final class FeatureActivation implements Component {
         for (MemberId member : otherMembers()) {
             support.put(
                     member,
-                    channel.call(new PeerTarget.Known(member), MembersProtocol.REQUEST, CALL_TIMEOUT)
+                    channel.call(new PeerTarget.Known(member), MembersProtocol.REQUEST, callTimeout)
                             .thenApply(this::isSupported)
                             .exceptionally(failure -> false)
                             .toCompletableFuture());

@@ -139,7 +139,10 @@ public final class VersionDecision implements Component {
             round.decide();
         }
         for (MemberId other : others) {
-            channel.call(new PeerTarget.Known(other), MembersProtocol.REQUEST, CALL_TIMEOUT)
+            channel.call(
+                            new PeerTarget.Known(other),
+                            MembersProtocol.REQUEST,
+                            config.timing().peerTimeout(CALL_TIMEOUT))
                     .whenComplete((answer, failure) ->
                             runtime.schedule(lane, Duration.ZERO, () -> round.take(failure == null ? answer : null)));
         }

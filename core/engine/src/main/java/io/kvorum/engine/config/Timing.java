@@ -17,6 +17,11 @@ public record Timing(
         return Duration.ofSeconds(5).plus(twoElectionTimeouts());
     }
 
+    /** The timeout for a few round trips between members: the usual one, or the election timeout if that is longer. */
+    public Duration peerTimeout(Duration usual) {
+        return electionTimeout.compareTo(usual) > 0 ? electionTimeout : usual;
+    }
+
     /** After so long without a leader there should be another one. A sum, as Java computes products of durations with large decimals. */
     public Duration twoElectionTimeouts() {
         return electionTimeout.plus(electionTimeout);

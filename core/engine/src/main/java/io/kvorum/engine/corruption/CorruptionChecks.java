@@ -86,7 +86,7 @@ public final class CorruptionChecks {
         this.leader = leader;
         this.gate = gate;
         this.proposals = proposals;
-        this.states = new StateComparison(runtime, lane, self(), channel, entries, appliedIndex);
+        this.states = new StateComparison(runtime, lane, config, channel, entries, appliedIndex);
     }
 
     /** Begins to look from time to time, if that is wanted. Once, from any thread. */

@@ -5,6 +5,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.HashResponse;
 import io.kvorum.engine.apply.EntryHashes;
+import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerChannel;
@@ -38,6 +39,7 @@ final class StateComparison {
     private final NodeRuntime runtime;
     private final Lane lane;
     private final MemberId self;
+    private final Duration timeout;
     private final PeerChannel channel;
     private final EntryHashes hashes;
     private final LongSupplier applied;
@@ -45,13 +47,14 @@ final class StateComparison {
     StateComparison(
             NodeRuntime runtime,
             Lane lane,
-            MemberId self,
+            EngineConfig config,
             PeerChannel channel,
             EntryHashes hashes,
             LongSupplier applied) {
         this.runtime = runtime;
         this.lane = lane;
-        this.self = self;
+        this.self = config.member().id();
+        this.timeout = config.timing().peerTimeout(TIMEOUT);
         this.channel = channel;
         this.hashes = hashes;
         this.applied = applied;
@@ -80,10 +83,10 @@ final class StateComparison {
             long index = applied.getAsLong() + AHEAD[number];
             awaited = 1 + others.size();
             CompletableFuture<Integer> own = hashes.after(index).toCompletableFuture();
-            runtime.schedule(lane, TIMEOUT, () -> own.completeExceptionally(new TimeoutException()));
+            runtime.schedule(lane, timeout, () -> own.completeExceptionally(new TimeoutException()));
             own.whenComplete((hash, failure) -> runtime.schedule(lane, Duration.ZERO, () -> recordHash(self, hash)));
             others.forEach(member -> channel.call(
-                            new PeerTarget.Known(member), HashAnswers.questionAfter(index), TIMEOUT)
+                            new PeerTarget.Known(member), HashAnswers.questionAfter(index), timeout)
                     .whenComplete((answer, failure) -> runtime.schedule(
                             lane, Duration.ZERO, () -> recordHash(member, answer == null ? null : read(answer)))));
         }

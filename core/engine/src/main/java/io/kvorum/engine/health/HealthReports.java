@@ -14,6 +14,8 @@ import io.kvorum.spi.peer.PeerChannel.Urgency;
 import io.kvorum.spi.peer.PeerReceiver;
 import io.kvorum.spi.peer.PeerTarget;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,11 +43,17 @@ public record HealthReports(HealthObserver observer, PeerChannel channel) implem
             reply.complete(observer.observe(Optional.empty()));
             return;
         }
-        channel.call(new PeerTarget.Known(leader.get()), Bytes.EMPTY, LEADER_TIMEOUT)
+        channel.call(new PeerTarget.Known(leader.get()), Bytes.EMPTY, leaderTimeout())
                 .whenComplete((response, failure) -> reply.complete(
                         failure == null
                                 ? decode(response)
                                 : observer.observe(isRefusal(failure) ? Optional.empty() : leader)));
+    }
+
+    /** The heartbeat interval is about one round trip, and a call may need two. */
+    private Duration leaderTimeout() {
+        return Collections.max(List.of(
+                LEADER_TIMEOUT, observer.config().timing().heartbeatInterval().multipliedBy(3)));
     }
 
     /** A refusal means that the leader is running, but its older release lacks this channel. */

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class PeerReports implements PeerReceiver {
     static final String CHANNEL = "progress";
 
-    /** A report expires after this many of the receiver's own, so that a stopped member restricts no other. */
+    /** A report expires after this many periods, so that a stopped member restricts no other. */
     private static final int ROUNDS_VALID = 5;
 
     private static final int REPORT_BYTES_MAX = 1024;
@@ -38,6 +38,10 @@ final class PeerReports implements PeerReceiver {
                 .map(member -> new MemberId(member.getID()))
                 .filter(id -> !id.equals(self))
                 .forEach(id -> channel.send(id, PeerChannel.Urgency.URGENT, message));
+    }
+
+    /** Called once per period. */
+    void age() {
         reports.replaceAll((id, report) -> new Report(report.progress(), report.age() + 1));
         reports.values().removeIf(report -> report.age() > ROUNDS_VALID);
     }

@@ -2,31 +2,33 @@ package io.kvorum.engine.progress;
 
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.kvorumpb.MemberProgress;
+import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.progress.Condition.Fitness;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.LogProgress;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.peer.PeerChannel;
-import io.kvorum.spi.peer.PeerState;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import io.kvorum.state.cluster.ClusterState;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows whether this member makes progress in syncing its log, applying entries and flushing its storage, with any consensus and storage.
- * A stalled leader transfers leadership to a member that is not slow. The monitor has its own lane and never touches a disk.
+ * Turns the facts that consensus, the log, the storage and the peers report into this member's {@link Condition}, with any consensus and
+ * storage. A leader that is stalled or has no space for its log transfers leadership. The monitor has its own lane and never touches a disk.
  */
 public final class ProgressMonitor implements Component {
     private static final Logger LOG = LoggerFactory.getLogger(ProgressMonitor.class);
@@ -46,7 +48,9 @@ public final class ProgressMonitor implements Component {
     private final MemberId self;
     private final NodeRuntime runtime;
     private final ClusterState cluster;
-    private final PeerTransport transport;
+    private final KnownLeader leader;
+    private final Succession succession;
+    private final long leaderlessTicksMax;
     private final StateMemory memory;
     private final PeerReports peers;
     private final Lane lane;
@@ -54,22 +58,30 @@ public final class ProgressMonitor implements Component {
     private final Stage sync = new Stage(STALLED_TICKS);
     private final Stage apply = new Stage(STALLED_TICKS);
     private final Stage flush = new Stage(FLUSH_STALLED_TICKS);
+    private final Stage catchUp = new Stage(STALLED_TICKS);
     private final WorkCount probes = new WorkCount();
     private final Signal probe;
-    private volatile Optional<String> stall = Optional.empty();
+    private volatile Condition condition = Condition.INITIAL;
+    private volatile boolean serving;
     private volatile boolean closed;
     private long ticks;
     private long slowUntil;
     private long nextTransfer;
-    private MemberId lastSuccessor;
-
+    private long leaderlessTicks;
+    private long spacelessTicks;
+    private MemberCondition reportedToConsensus = MemberCondition.UNKNOWN;
+    private Fitness reportedToPeers = Fitness.FIT;
     /**
-     * What the monitor samples. None of these may block.
+     * None of these may block.
      *
      * @param applySteps grows while one long entry is being applied
      */
     public record Sources(
-            Consensus consensus, WorkCount flushes, LongSupplier applySteps, BooleanSupplier storageLacksSpace) {}
+            Consensus consensus,
+            WorkCount flushes,
+            LongSupplier appliedIndex,
+            LongSupplier applySteps,
+            BooleanSupplier storageLacksSpace) {}
 
     /** @param transport not started yet */
     public ProgressMonitor(
@@ -77,28 +89,30 @@ public final class ProgressMonitor implements Component {
             NodeRuntime runtime,
             Lane applyLane,
             ClusterState cluster,
+            KnownLeader leader,
             PeerTransport transport,
             StateMemory memory) {
         this.self = config.member().id();
-        this.lastSuccessor = self;
         this.runtime = runtime;
         this.cluster = cluster;
-        this.transport = transport;
+        this.leader = leader;
         this.memory = memory;
         this.lane = runtime.lane("progress", 4);
         this.interval = Duration.ofMillis(Math.max(
                         PERIOD_MILLISECONDS_MIN,
                         config.timing().electionTimeout().toMillis())
                 / PERIOD_TICKS);
+        this.leaderlessTicksMax = config.timing().twoElectionTimeouts().toMillis() / interval.toMillis() + 1;
         this.probe = applyLane.signal(probes::finish);
         PeerChannel channel = transport.channel(PeerReports.CHANNEL);
         this.peers = new PeerReports(self, cluster, channel);
+        this.succession = new Succession(self, cluster, transport, peers);
         channel.receive(peers);
         runtime.metrics()
                 .gauge(
                         "kvorum_member_stalled",
                         "1 while this member makes no progress in syncing, applying or flushing.",
-                        () -> stall.isPresent() ? 1 : 0);
+                        () -> stall().isPresent() ? 1 : 0);
         register("sync", sync);
         register("apply", apply);
         register("flush", flush);
@@ -114,14 +128,27 @@ public final class ProgressMonitor implements Component {
                         name);
     }
 
-    /** Once, after consensus has started. */
-    public void start(Sources sources) {
-        runtime.schedule(lane, Duration.ZERO, () -> tick(sources));
+    /**
+     * Once, after consensus has started.
+     *
+     * @param listener gets the condition at each tick, on the monitor's lane
+     */
+    public void start(Sources sources, Consumer<Condition> listener) {
+        runtime.schedule(lane, Duration.ZERO, () -> tick(sources, listener));
     }
 
+    /** This member has caught up and serves clients. Before that, it does not count as lagging. Any thread. */
+    public void onServing() {
+        serving = true;
+    }
+
+    /** Any thread. */
+    public Condition condition() {
+        return condition;
+    }
     /** Why this member is stalled; empty if it is not. Any thread. */
     public Optional<String> stall() {
-        return stall;
+        return condition.stall();
     }
 
     /** Why writes are rejected for lack of heap; empty if they are not. Any thread. */
@@ -137,7 +164,7 @@ public final class ProgressMonitor implements Component {
     /** Why any member is stalled, according to its latest report. Any thread. */
     public Optional<String> stallOf(MemberId member) {
         return member.equals(self)
-                ? stall
+                ? stall()
                 : Optional.of(peers.of(member).getStall()).filter(reason -> !reason.isEmpty());
     }
 
@@ -146,46 +173,135 @@ public final class ProgressMonitor implements Component {
         closed = true;
     }
 
-    private void tick(Sources sources) {
+    private void tick(Sources sources, Consumer<Condition> listener) {
         if (closed) {
             return;
         }
         ticks++;
-        sample(sources);
-        if (stall.isPresent() && ticks >= nextTransfer) {
-            handOver(sources.consensus());
-        }
-        if (ticks % PERIOD_TICKS == 0
-                && cluster.view().members().size() > 1
-                && sources.consensus().readOnlyReason().isEmpty()) {
-            peers.broadcast(MemberProgress.newBuilder()
-                    .setStall(stall.orElse(""))
-                    .setSlow(ticks < slowUntil)
-                    .setStateMemoryBytes(memory.ownLimit())
-                    .build());
+        Consensus consensus = sources.consensus();
+        LogProgress log = consensus.logProgress();
+        ConsensusStatus status = consensus.status();
+        List<Condition.Peer> ranking = succession.rank(status);
+        MemberProgress own = sample(sources, log, ranking);
+        publish(assess(own, log, ranking));
+        reportToConsensus(consensus, log);
+        reportToPeers(consensus, own);
+        if (status.role() == ConsensusStatus.Role.LEADER && ticks >= nextTransfer) {
+            handOverIfNeeded(consensus);
         }
         memory.update(peers);
-        runtime.schedule(lane, interval, () -> tick(sources));
+        listener.accept(condition);
+        runtime.schedule(lane, interval, () -> tick(sources, listener));
     }
 
-    private void sample(Sources sources) {
-        LogProgress log = sources.consensus().logProgress();
+    private MemberProgress sample(Sources sources, LogProgress log, List<Condition.Peer> ranking) {
         boolean storageFull = sources.storageLacksSpace().getAsBoolean();
+        long applied = sources.appliedIndex().getAsLong();
+        long applySteps = sources.applySteps().getAsLong();
+        boolean behind = leader.isKnown()
+                && ranking.stream()
+                        .anyMatch(peer -> peer.fitness() == Fitness.FIT
+                                && peers.of(peer.id()).getAppliedIndex() > applied);
         sync.tick(log.requested(), log.synced());
         flush.tick(sources.flushes().begun(), sources.flushes().finished());
         // The apply lane also runs compactions and timers, so it is probed whether or not entries are waiting.
-        apply.tick(Long.MAX_VALUE, probes.finished() + sources.applySteps().getAsLong());
+        apply.tick(Long.MAX_VALUE, probes.finished() + applySteps);
         probe.raise();
+        catchUp.tick(behind ? Long.MAX_VALUE : 0, applied + applySteps);
+        leaderlessTicks = leader.isKnown() ? 0 : leaderlessTicks + 1;
+        spacelessTicks = log.lacksSpace() ? spacelessTicks + 1 : 0;
         if (sync.isSlow() || apply.isSlow() || flush.isSlow() || log.lacksSpace() || storageFull) {
             slowUntil = ticks + SLOW_TICKS;
         }
-        Optional<String> before = stall;
-        stall = describeStall(log, storageFull);
-        if (stall.isPresent() && before.isEmpty()) {
-            LOG.warn("this member is stalled and reports that it is not ready: {}", stall.get());
-        } else if (stall.isEmpty() && before.isPresent()) {
+        return MemberProgress.newBuilder()
+                .setStall(describeStall(log, storageFull).orElse(""))
+                .setSlow(ticks < slowUntil)
+                .setStateMemoryBytes(memory.ownLimit())
+                .setLogLacksSpace(log.lacksSpace())
+                .setAppliedIndex(applied)
+                .build();
+    }
+
+    private Condition assess(MemberProgress own, LogProgress log, List<Condition.Peer> ranking) {
+        Fitness bestPeer = ranking.isEmpty() ? Fitness.UNFIT : ranking.get(0).fitness();
+        // Without the log's progress, the leader's monitor cannot know that it should hand over.
+        boolean handsOver = !ranking.isEmpty() && !log.equals(LogProgress.IDLE);
+        boolean couldLead =
+                Succession.fitness(own) != Fitness.UNFIT && !cluster.view().isLearner(self);
+        return new Condition(
+                leaderlessTicks >= leaderlessTicksMax,
+                Optional.of(own.getStall()).filter(reason -> !reason.isEmpty()),
+                serving && bestPeer == Fitness.FIT && (apply.isStalled() || catchUp.isStalled()),
+                handsOver && (couldLead || bestPeer != Fitness.UNFIT),
+                ranking);
+    }
+
+    private void publish(Condition next) {
+        Condition before = condition;
+        condition = next;
+        if (next.stall().isPresent() && before.stall().isEmpty()) {
+            LOG.warn(
+                    "this member is stalled and reports that it is not ready: {}",
+                    next.stall().get());
+        } else if (next.stall().isEmpty() && before.stall().isPresent()) {
             LOG.info("this member is making progress again");
         }
+        if (next.lagging() && !before.lagging()) {
+            LOG.warn(
+                    "this member is not applying entries although other members are, so it rejects writes and linearizable reads, and ends the streams that require a leader; check its disks and its network");
+        } else if (!next.lagging() && before.lagging()) {
+            LOG.info("this member no longer sends its clients to other members");
+        }
+    }
+
+    private void reportToConsensus(Consensus consensus, LogProgress log) {
+        MemberCondition next = new MemberCondition(
+                !log.lacksSpace() && hasLogWaited(log, PERIOD_TICKS), condition.successors(Fitness.SLOW));
+        if (next.logStalled() && !reportedToConsensus.logStalled()) {
+            LOG.warn("the write-ahead log completed no sync for an election timeout: until it does, this"
+                    + " member acknowledges no writes and casts no votes; check the log's disk");
+        } else if (!next.logStalled() && reportedToConsensus.logStalled() && !log.lacksSpace()) {
+            LOG.info("the write-ahead log is completing syncs again");
+        }
+        if (!next.equals(reportedToConsensus)) {
+            reportedToConsensus = next;
+            consensus.onCondition(next);
+        }
+    }
+
+    private void reportToPeers(Consensus consensus, MemberProgress own) {
+        boolean due = ticks % PERIOD_TICKS == 0;
+        Fitness fitness = Succession.fitness(own);
+        if ((due || fitness != reportedToPeers) && consensus.readOnlyReason().isEmpty()) {
+            reportedToPeers = fitness;
+            peers.broadcast(own);
+        }
+        if (due) {
+            peers.age();
+        }
+    }
+
+    /** A stalled leader stays if all others are slow too. One without space for its log rejects all writes, so any other is better. */
+    private void handOverIfNeeded(Consensus consensus) {
+        boolean spaceless = spacelessTicks > PERIOD_TICKS;
+        if (!spaceless && condition.stall().isEmpty()) {
+            return;
+        }
+        condition.successors(spaceless ? Fitness.SLOW : Fitness.FIT).stream()
+                .findFirst()
+                .ifPresent(successor -> {
+                    // Writes wait during a transfer, so one that fails is not repeated at once.
+                    nextTransfer = ticks + STALLED_TICKS;
+                    succession.transfer(
+                            consensus,
+                            successor,
+                            spaceless ? "this member's log has no space" : "this member is stalled");
+                });
+    }
+
+    /** Before its first sync, the log creates files and loads classes. */
+    private boolean hasLogWaited(LogProgress log, int limitTicks) {
+        return sync.waitingTicks() >= (log.synced() > 0 ? limitTicks : FLUSH_STALLED_TICKS);
     }
 
     private Optional<String> describeStall(LogProgress log, boolean storageFull) {
@@ -196,8 +312,7 @@ public final class ProgressMonitor implements Component {
                     : "";
             return Optional.of("no entries are being applied; " + heap + remedy(storageFull, "storage"));
         }
-        // Before its first sync, the log creates files and loads classes.
-        if (sync.isStalled() && (log.synced() > 0 || sync.waitingTicks() >= FLUSH_STALLED_TICKS)) {
+        if (hasLogWaited(log, STALLED_TICKS)) {
             return Optional.of("the log completes no sync; " + remedy(log.lacksSpace(), "log"));
         }
         return flush.isStalled()
@@ -207,33 +322,5 @@ public final class ProgressMonitor implements Component {
 
     private static String remedy(boolean full, String owner) {
         return (full ? "free space on the " : "check the ") + owner + "'s disk";
-    }
-
-    private void handOver(Consensus consensus) {
-        ConsensusStatus status = consensus.status();
-        if (status.role() != ConsensusStatus.Role.LEADER) {
-            return;
-        }
-        Optional<MemberId> successor = cluster.view().voters().stream()
-                .map(voter -> new MemberId(voter.getID()))
-                .filter(id -> !id.equals(self) && !peers.of(id).getSlow())
-                .filter(id ->
-                        transport.peerState(id).filter(PeerState::connected).isPresent())
-                .max(Comparator.<MemberId>comparingLong(id -> matchIndex(status, id))
-                        .thenComparing(id -> !id.equals(lastSuccessor)));
-        if (successor.isPresent()) {
-            // Writes wait during a transfer, so one that fails is not repeated at once.
-            nextTransfer = ticks + STALLED_TICKS;
-            lastSuccessor = successor.get();
-            LOG.info("transferring leadership to member {}, because this member is stalled", lastSuccessor);
-            consensus.transferLeadership(lastSuccessor);
-        }
-    }
-
-    private static long matchIndex(ConsensusStatus status, MemberId id) {
-        return status.peers().stream()
-                .filter(peer -> peer.id().equals(id))
-                .mapToLong(ConsensusStatus.Peer::matchIndex)
-                .sum();
     }
 }

@@ -4,6 +4,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.ReadOnly;
+import io.kvorum.engine.progress.Condition;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.runtime.Lane;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Lets a read pass once this member has applied everything that was acknowledged before it came (R35).
@@ -41,6 +43,7 @@ public final class ReadGate implements Component {
     private final Consensus consensus;
     private final Optional<ReadOnly> readOnly;
     private final LongSupplier appliedIndex;
+    private final Supplier<Condition> condition;
     private final Duration timeout;
     private final Signal arrivals;
     private final Signal progress;
@@ -67,7 +70,14 @@ public final class ReadGate implements Component {
     private boolean closed;
 
     /** @param appliedIndex how far this member has applied and published; any thread */
-    public ReadGate(NodeRuntime runtime, Lane lane, Consensus consensus, LongSupplier appliedIndex, Duration timeout) {
+    public ReadGate(
+            NodeRuntime runtime,
+            Lane lane,
+            Consensus consensus,
+            LongSupplier appliedIndex,
+            Supplier<Condition> condition,
+            Duration timeout) {
+        this.condition = condition;
         this.runtime = runtime;
         this.lane = lane;
         this.consensus = consensus;
@@ -143,6 +153,10 @@ public final class ReadGate implements Component {
                 return;
             }
         }
+        if (condition.get().lagging()) {
+            passage.refuse(ErrorCode.MEMBER_LAGGING.exception());
+            return;
+        }
         if (waiting.incrementAndGet() > WAITING_MAX) {
             waiting.decrementAndGet();
             passage.refuse(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
@@ -191,19 +205,24 @@ public final class ReadGate implements Component {
         } else if (!nextRound.isEmpty() && currentRound.isEmpty()) {
             currentRound.addAll(nextRound);
             nextRound.clear();
+            roundNumber++;
             ask();
         }
     }
 
-    /** Asks the quorum for the present round; an answer to an earlier question is no longer listened to. */
+    /** Requests the index for the current round. All requests of a round follow its reads, so the first response to any of them counts. */
     private void ask() {
-        long number = ++roundNumber;
+        long number = roundNumber;
         roundBegan = runtime.clock().nanoseconds();
         scheduleTick();
         CompletableFuture<Long> question = consensus.readIndex().toCompletableFuture();
         answersAtOnce = question.isDone() && !question.isCompletedExceptionally();
         question.whenComplete((index, failure) -> {
-            RoundEnd end = new RoundEnd(number, failure == null ? index : -1);
+            if (failure != null) {
+                failedRounds.increment();
+                return; // the tick asks again (R37)
+            }
+            RoundEnd end = new RoundEnd(number, index);
             ended.accumulateAndGet(end, (before, now) -> before != null && before.number > now.number ? before : now);
             roundEnds.raise();
         });
@@ -213,10 +232,6 @@ public final class ReadGate implements Component {
         RoundEnd end = ended.getAndSet(null);
         if (end == null || end.number != roundNumber) {
             return;
-        }
-        if (end.index < 0) {
-            failedRounds.increment();
-            return; // the tick asks again (R37)
         }
         for (Waiter waiter = currentRound.poll(); waiter != null; waiter = currentRound.poll()) {
             waiter.index = end.index;
@@ -289,7 +304,7 @@ public final class ReadGate implements Component {
         waiter.passage.refuse(new KvorumException(code));
     }
 
-    /** How the round of this number ended; a negative index stands for no answer. */
+    /** The index for the round of this number. */
     private record RoundEnd(long number, long index) {}
 
     /** One who waits; the index belongs to the lane. */

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -53,11 +52,8 @@ public final class WatchHub implements Watch {
     private static final int REQUESTS_PER_TURN = 4_096;
 
     /** Looks without a leader after which streams that want one end (R188). */
-    private static final int LEADERLESS_MAX = 3;
-
     private final Supplier<Header> header;
-    private final BooleanSupplier learner;
-    private final BooleanSupplier leaderKnown;
+
     private final WatchLimits limits;
     private final Signal news;
     private final History history;
@@ -75,7 +71,6 @@ public final class WatchHub implements Watch {
     private final ConcurrentLinkedQueue<StreamNews> streamNews = new ConcurrentLinkedQueue<>();
 
     private final AtomicInteger openStreams = new AtomicInteger();
-    private final AtomicInteger leaderless = new AtomicInteger();
     private volatile boolean corrupt;
     private volatile boolean reset;
     private volatile boolean stopped;
@@ -93,20 +88,10 @@ public final class WatchHub implements Watch {
      * Makes a hub that has seen nothing.
      *
      * @param header cluster, member and term of this moment; its revision is not used
-     * @param learner whether this member is a learner, which serves no watch (R192)
-     * @param leaderKnown whether this member knows a leader right now (R187)
      */
     public WatchHub(
-            NodeRuntime runtime,
-            History history,
-            Supplier<Header> header,
-            BooleanSupplier learner,
-            BooleanSupplier leaderKnown,
-            WatchGuard guard,
-            WatchLimits limits) {
+            NodeRuntime runtime, History history, Supplier<Header> header, WatchGuard guard, WatchLimits limits) {
         this.header = header;
-        this.learner = learner;
-        this.leaderKnown = leaderKnown;
         this.limits = limits;
         this.history = history;
         Lane lane = runtime.lane("watch", LANE_CAPACITY);
@@ -132,10 +117,6 @@ public final class WatchHub implements Watch {
             sink.fail(new KvorumException(ErrorCode.STOPPED));
         } else if (corrupt) {
             sink.fail(new KvorumException(ErrorCode.CORRUPT));
-        } else if (learner.getAsBoolean()) {
-            sink.fail(new KvorumException(ErrorCode.NOT_SUPPORTED_FOR_LEARNER));
-        } else if (context.requireLeader() && !leaderKnown.getAsBoolean()) {
-            sink.fail(new KvorumException(ErrorCode.NO_LEADER));
         } else if (openStreams.incrementAndGet() > limits.streamsMax()) {
             openStreams.decrementAndGet();
             sink.fail(new KvorumException(ErrorCode.TOO_MANY_REQUESTS));
@@ -159,15 +140,6 @@ public final class WatchHub implements Watch {
     public void publish(List<RevisionChanges> batch) {
         if (control.interested()) {
             published.offer(batch);
-            news.raise();
-        }
-    }
-
-    /** To be called once per election timeout: after three times without a leader, streams that want one end (R188). */
-    public void leaderState(boolean known) {
-        if (known) {
-            leaderless.set(0);
-        } else if (leaderless.incrementAndGet() >= LEADERLESS_MAX) {
             news.raise();
         }
     }
@@ -202,11 +174,9 @@ public final class WatchHub implements Watch {
     private void turn() {
         boolean more = takePublished() | takeStreamNews();
         if (stopped) {
-            endAll(session -> true, ErrorCode.STOPPED);
+            endAll(ErrorCode.STOPPED);
         } else if (corrupt) {
-            endAll(session -> true, ErrorCode.CORRUPT);
-        } else if (leaderless.get() >= LEADERLESS_MAX) {
-            endAll(session -> session.context().requireLeader(), ErrorCode.NO_LEADER);
+            endAll(ErrorCode.CORRUPT);
         }
         access.review();
         catchUp.work();
@@ -345,14 +315,8 @@ public final class WatchHub implements Watch {
         }
     }
 
-    private void endAll(Predicate<WatchSession> which, ErrorCode code) {
-        List<WatchSession> ending = new ArrayList<>();
-        for (WatchSession session : sessions) {
-            if (which.test(session)) {
-                ending.add(session);
-            }
-        }
-        for (WatchSession session : ending) {
+    private void endAll(ErrorCode code) {
+        for (WatchSession session : new ArrayList<>(sessions)) {
             end(session, new KvorumException(code));
         }
     }

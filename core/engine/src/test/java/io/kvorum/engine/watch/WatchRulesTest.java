@@ -3,7 +3,6 @@ package io.kvorum.engine.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.api.RequestContext;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.StatusCode;
@@ -293,29 +292,6 @@ class WatchRulesTest {
         world.hub.publish(List.of(revision));
         world.settle();
         assertThat(client.take()).containsExactly("#0 @1 created", "#0 @2 a=1/2", "#-1 @2");
-    }
-
-    @Test
-    void r187_r188_withoutLeaderStreamsThatWantOneEnd() {
-        RequestContext wantsLeader = new LeaderRequiringContext();
-        world.leaderKnown = false;
-        FakeWatchClient refused = world.open(wantsLeader);
-        assertThat(refused.failure().code()).contains(ErrorCode.NO_LEADER);
-        world.leaderKnown = true;
-        FakeWatchClient client = world.open(wantsLeader);
-        FakeWatchClient patient = world.open();
-        client.watch("a");
-        world.hub.leaderState(false);
-        world.hub.leaderState(false);
-        world.hub.leaderState(true);
-        world.hub.leaderState(false);
-        world.hub.leaderState(false);
-        world.settle();
-        assertThat(client.failure()).isNull();
-        world.hub.leaderState(false);
-        world.settle();
-        assertThat(client.failure().code()).contains(ErrorCode.NO_LEADER);
-        assertThat(patient.failure()).isNull();
     }
 
     @Test

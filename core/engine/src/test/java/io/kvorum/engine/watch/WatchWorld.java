@@ -24,8 +24,6 @@ final class WatchWorld {
     final FakeHistory history = new FakeHistory();
     final MemoryBudget clientMemory = new MemoryBudget(96 << 20);
     final WatchHub hub;
-    boolean learner;
-    boolean leaderKnown = true;
     WatchGuard guard = WatchGuard.NONE;
 
     WatchWorld() {
@@ -39,8 +37,6 @@ final class WatchWorld {
                 withClientMemory(runtime),
                 history,
                 () -> new Header(1, 2, 999, 3),
-                () -> learner,
-                () -> leaderKnown,
                 (context, key, end) -> guard.refusal(context, key, end),
                 limits);
     }

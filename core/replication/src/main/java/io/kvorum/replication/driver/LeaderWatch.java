@@ -66,8 +66,8 @@ final class LeaderWatch {
                                 + " network between them works",
                         core.membership().voters());
             case SLOW_LOG ->
-                LOG.warn("this member stepped down as leader: its write-ahead log completed no sync for an"
-                        + " election timeout, so another member should take over; check the log's disk, or raise"
+                LOG.warn("this member stepped down as leader: its write-ahead log is stalled,"
+                        + " so another member should take over; check the log's disk, or raise"
                         + " --election-timeout");
             case SLOWER_THAN_OTHERS ->
                 LOG.warn("this member is transferring leadership: the syncs of its write-ahead log take more than"

@@ -28,6 +28,7 @@ import io.kvorum.spi.consensus.ConsensusException;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.LogProgress;
 import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
@@ -379,6 +380,14 @@ public final class ProtocolDriver implements Consensus {
     public LogProgress logProgress() {
         Parts started = parts;
         return started == null ? LogProgress.IDLE : started.writer().progress();
+    }
+
+    @Override
+    public void onCondition(MemberCondition condition) {
+        Parts started = parts;
+        if (started != null) {
+            started.loop().setCondition(condition);
+        }
     }
 
     @Override

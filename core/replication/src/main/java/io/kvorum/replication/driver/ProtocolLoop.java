@@ -1,6 +1,5 @@
 package io.kvorum.replication.driver;
 
-import io.kvorum.replication.driver.log.LogWatch;
 import io.kvorum.replication.driver.log.LogWriter;
 import io.kvorum.replication.driver.log.StoreBatch;
 import io.kvorum.replication.driver.mail.Mail;
@@ -22,6 +21,7 @@ import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusException;
 import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.consensus.ProposalFailure;
 import io.kvorum.spi.consensus.ProposalListener;
 import io.kvorum.spi.consensus.ReplicatedStateMachine;
@@ -62,17 +62,16 @@ final class ProtocolLoop {
     private final QuorumClock quorum = new QuorumClock();
     private final SyncLag syncLag = new SyncLag();
     private final LeaderWatch watch;
-    private final LogWatch logWatch;
     private final FollowerWatch followerWatch;
     private final Clock clock;
     private final HeldPromises promises;
     private final LeadershipTransfer transfer;
     private final long lateTickNanoseconds;
     private long lastTick;
-    private long givenSequence;
     private long storedSequence;
     private long releasedIndex;
     private volatile boolean logLacksSpace;
+    private volatile MemberCondition condition = MemberCondition.UNKNOWN;
     private boolean ended;
     private volatile boolean stopped;
 
@@ -107,7 +106,6 @@ final class ProtocolLoop {
         this.watch = new LeaderWatch(core, settings.electionTicks());
         this.lateTickNanoseconds = 2 * settings.heartbeatMilliseconds() * 1_000_000;
         this.lastTick = clock.nanoseconds();
-        this.logWatch = new LogWatch(settings.electionTicks());
         this.followerWatch = new FollowerWatch(settings.electionTicks(), settings.catchUpEntries());
         this.pendingReads =
                 new PendingReads(runtime.random(lane.name() + "-reads").nextLong());
@@ -156,11 +154,24 @@ final class ProtocolLoop {
         lastTick = now;
         status.publishPeers(followers);
         peers.publishStatistics(followers);
-        logWatch.tick(logLacksSpace, givenSequence, storedSequence, leads && !followers.isEmpty());
         snapshots.progress().forEach(followerWatch::noteTransfer);
         followerWatch.tick(followers, core.lastIndex());
-        status.publishTick(new Troubles(
-                logWatch.lacksSpace(), logWatch.stalled(), followerWatch.silent(), followerWatch.behind()));
+        Troubles troubles =
+                new Troubles(logLacksSpace, condition.logStalled(), followerWatch.silent(), followerWatch.behind());
+        if (troubles.logLacksSpace() && !status.troubles().logLacksSpace()) {
+            LOG.warn("the disk of the write-ahead log is nearly full: client writes are rejected while this"
+                    + " member is the leader, and leadership is offered to members that have space; free"
+                    + " space on that disk, and this member recovers automatically");
+        } else if (!troubles.logLacksSpace() && status.troubles().logLacksSpace()) {
+            LOG.info("the disk of the write-ahead log has free space again");
+        }
+        status.publishTick(troubles);
+    }
+
+    /** Any thread. */
+    void setCondition(MemberCondition newCondition) {
+        condition = newCondition;
+        signal.raise();
     }
 
     private void publishPeers() {
@@ -234,6 +245,7 @@ final class ProtocolLoop {
             core.released(released);
         }
         core.logLacksSpace(logLacksSpace);
+        core.condition(condition);
     }
 
     private void takeRequests() {
@@ -297,7 +309,6 @@ final class ProtocolLoop {
 
     private void carryOut(Ready ready) {
         if (ready.stores()) {
-            givenSequence = ready.sequence();
             writer.store(
                     new StoreBatch(ready.sequence(), ready.hardState().orElseThrow(), ready.entries(), ready.note()));
         }
@@ -309,10 +320,7 @@ final class ProtocolLoop {
                 promises.hold(ready.promisesAfter(), ready.promises());
             }
         }
-        ready.steppedDown().ifPresent(reason -> {
-            watch.steppedDown(reason);
-            logWatch.steppedDown(reason);
-        });
+        ready.steppedDown().ifPresent(watch::steppedDown);
         ready.leadership().ifPresent(this::leadershipChanged);
         if (!ready.committed().isEmpty()) {
             handOut(ready.committed());

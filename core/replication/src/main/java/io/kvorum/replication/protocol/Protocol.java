@@ -17,6 +17,7 @@ import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
@@ -256,6 +257,11 @@ public abstract class Protocol {
     /** Input: whether the log has no room for clients' commands. */
     public final void logLacksSpace(boolean lacks) {
         member.setLogLacksSpace(lacks);
+    }
+
+    /** Input: the member's latest condition. */
+    public final void condition(MemberCondition condition) {
+        member.setCondition(condition);
     }
 
     /**

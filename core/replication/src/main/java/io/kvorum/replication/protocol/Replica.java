@@ -12,6 +12,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
+import io.kvorum.spi.consensus.MemberCondition;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.SnapshotMeta;
 import java.util.List;
@@ -38,6 +39,7 @@ public class Replica {
     private Optional<MemberId> leaderBefore = Optional.empty();
     private long forwardSequence;
     private boolean logLacksSpace;
+    private MemberCondition condition = MemberCondition.UNKNOWN;
     private Optional<Installation> installation = Optional.empty();
 
     public Replica(Startup startup) {
@@ -128,6 +130,20 @@ public class Replica {
         return logLacksSpace;
     }
 
+    /** Whether the log has completed no sync for an election timeout. */
+    public final boolean isLogStalled() {
+        return condition.logStalled();
+    }
+
+    /** The other voters that should lead after this member, best first; all of them if none is known to be able. */
+    public final List<MemberId> preferredSuccessors() {
+        List<MemberId> others =
+                membership.voters().stream().filter(id -> !id.equals(self)).toList();
+        List<MemberId> able =
+                condition.successors().stream().filter(others::contains).toList();
+        return able.isEmpty() ? others : able;
+    }
+
     /** Whether an entry of this term is committed: before that the commit index may be behind the truth. */
     public boolean hasCommittedInTerm() {
         return log.termAt(log.commit()) == term;
@@ -170,6 +186,10 @@ public class Replica {
 
     void setInstallation(Optional<Installation> newInstallation) {
         installation = newInstallation;
+    }
+
+    void setCondition(MemberCondition newCondition) {
+        condition = newCondition;
     }
 
     void setLogLacksSpace(boolean lacks) {

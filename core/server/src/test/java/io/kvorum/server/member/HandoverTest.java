@@ -7,7 +7,6 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.ConsensusStatus.Role;
-import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.consensus.ProposalFailure;
@@ -31,40 +30,32 @@ final class HandoverTest {
     private static final MemberId SELF = new MemberId(1);
     private static final MemberId TWO = new MemberId(2);
     private static final MemberId THREE = new MemberId(3);
-    private static final MemberId LEARNER = new MemberId(4);
-    private static final Membership MEMBERSHIP = new Membership(
-            List.of(
-                    new Member(SELF, List.of("a"), false),
-                    new Member(TWO, List.of("b"), false),
-                    new Member(THREE, List.of("c"), false),
-                    new Member(LEARNER, List.of("d"), true)),
-            List.of());
 
     private final List<MemberId> heirs = new ArrayList<>();
 
-    private void handOver(Role role, Membership membership, Map<MemberId, Long> connectedSince) {
-        new Handover(SELF, new Led(role), new Connected(connectedSince), membership, Duration.ofSeconds(1)).run();
+    private void handOver(Role role, List<MemberId> successors, Map<MemberId, Long> connectedSince) {
+        new Handover(new Led(role), new Connected(connectedSince), successors, Duration.ofSeconds(1)).run();
     }
 
     @Test
-    void c82_theVoterThatIsConnectedForTheLongestTimeIsTheHeir() {
-        handOver(Role.LEADER, MEMBERSHIP, Map.of(TWO, 50L, THREE, 40L, LEARNER, 1L));
+    void c82_theFirstSuccessorIsTheHeir() {
+        handOver(Role.LEADER, List.of(THREE, TWO), Map.of(TWO, 50L, THREE, 40L));
         assertThat(heirs).containsExactly(THREE);
     }
 
     @Test
     void c82_whoIsNotConnectedIsNoHeir() {
-        handOver(Role.LEADER, MEMBERSHIP, Map.of(TWO, 50L, THREE, 0L));
+        handOver(Role.LEADER, List.of(THREE, TWO), Map.of(TWO, 50L, THREE, 0L));
         assertThat(heirs).containsExactly(TWO);
         heirs.clear();
-        handOver(Role.LEADER, MEMBERSHIP, Map.of());
+        handOver(Role.LEADER, List.of(THREE, TWO), Map.of());
         assertThat(heirs).isEmpty();
     }
 
     @Test
     void c82_onlyALeaderWithOtherVotersHandsOver() {
-        handOver(Role.FOLLOWER, MEMBERSHIP, Map.of(TWO, 50L));
-        handOver(Role.LEADER, new Membership(MEMBERSHIP.members().subList(0, 1), List.of()), Map.of(TWO, 50L));
+        handOver(Role.FOLLOWER, List.of(TWO), Map.of(TWO, 50L));
+        handOver(Role.LEADER, List.of(), Map.of(TWO, 50L));
         assertThat(heirs).isEmpty();
     }
 

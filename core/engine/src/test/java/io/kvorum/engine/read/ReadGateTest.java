@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.engine.progress.Condition;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
@@ -32,8 +33,13 @@ class ReadGateTest {
     private final Questions consensus = new Questions();
     private final List<String> heard = new ArrayList<>();
     private long applied = 10;
-    private final ReadGate gate =
-            new ReadGate(runtime, runtime.lane("gate", 100), consensus, () -> applied, Duration.ofSeconds(7));
+    private final ReadGate gate = new ReadGate(
+            runtime,
+            runtime.lane("gate", 100),
+            consensus,
+            () -> applied,
+            () -> Condition.INITIAL,
+            Duration.ofSeconds(7));
 
     @Test
     void aReadWhoseIndexIsKnownAndAppliedPassesOnItsCallersThread() {
@@ -126,7 +132,20 @@ class ReadGateTest {
         old.forEach(question -> question.complete(1L));
         simulation.settle();
 
-        assertThat(heard).isEmpty();
+        assertThat(heard).containsExactly("read passed");
+    }
+
+    @Test
+    void aResponseThatTakesLongerThanTheRetryIntervalCounts() {
+        enter("read");
+        simulation.settle();
+        List<CompletableFuture<Long>> first = List.copyOf(consensus.asked);
+        simulation.runFor(Duration.ofMillis(1_200));
+
+        first.forEach(question -> question.complete(10L));
+        simulation.settle();
+
+        assertThat(heard).containsExactly("read passed");
     }
 
     @Test

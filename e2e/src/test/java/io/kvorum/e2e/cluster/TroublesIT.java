@@ -101,10 +101,10 @@ final class TroublesIT {
         assertThat(Http.metric(leader.endpoint(), STALLED)).isEqualTo(1);
         endStall(leader);
         log.await(DURABLE_AGAIN);
-        assertThat(log.lines(STALL_TOLD))
+        assertThat(log.lines(STALL_TOLD)).hasSize(1);
+        assertThat(log.lines("this member stepped down as leader"))
                 .singleElement()
                 .asString()
-                .contains("this member stepped down as leader")
                 .contains("check the log's disk, or raise --election-timeout");
         awaitNoTrouble(leader);
     }

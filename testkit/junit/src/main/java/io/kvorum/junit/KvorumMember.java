@@ -40,6 +40,6 @@ public interface KvorumMember {
     /** Slows down each sync of the write-ahead log, until {@link KvorumCluster#heal}. Only for in-memory clusters. */
     void slowDisk(Duration delay);
 
-    /** Simulates a full disk until {@link KvorumCluster#heal}: writes fail and reads succeed. Only for in-memory clusters. */
+    /** Simulates a full disk until {@link KvorumCluster#heal}: writes fail unless another member can lead, and reads succeed. Only for in-memory clusters. */
     void fullDisk();
 }

@@ -10,6 +10,9 @@ interface Faults {
     /** Cuts all links of a member. */
     void isolate(String member);
 
+    /** Cuts the links from a member to the others, but not those to it. */
+    void cutOutgoing(String member);
+
     boolean isIsolated(String member);
 
     /** Makes messages from and to a member take longer. */

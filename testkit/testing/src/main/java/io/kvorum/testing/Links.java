@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Links implements Faults {
     private final Set<Link> cut = ConcurrentHashMap.newKeySet();
     private final Set<String> isolated = ConcurrentHashMap.newKeySet();
+    private final Set<String> outgoingCut = ConcurrentHashMap.newKeySet();
     private final Map<String, Duration> delays = new ConcurrentHashMap<>();
 
     /** Two members in either order. */
@@ -29,6 +30,11 @@ final class Links implements Faults {
     }
 
     @Override
+    public void cutOutgoing(String member) {
+        outgoingCut.add(member);
+    }
+
+    @Override
     public boolean isIsolated(String member) {
         return isolated.contains(member);
     }
@@ -42,11 +48,15 @@ final class Links implements Faults {
     public void heal() {
         cut.clear();
         isolated.clear();
+        outgoingCut.clear();
         delays.clear();
     }
 
     boolean isCut(String from, String to) {
-        return isolated.contains(from) || isolated.contains(to) || cut.contains(Link.between(from, to));
+        return isolated.contains(from)
+                || isolated.contains(to)
+                || outgoingCut.contains(from)
+                || cut.contains(Link.between(from, to));
     }
 
     /** The delay of a message: the greater of the two members' delays. */

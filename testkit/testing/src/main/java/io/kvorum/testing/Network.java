@@ -27,6 +27,11 @@ final class Network implements Faults {
     }
 
     @Override
+    public void cutOutgoing(String member) {
+        links.cutOutgoing(member);
+    }
+
+    @Override
     public boolean isIsolated(String member) {
         return links.isIsolated(member);
     }

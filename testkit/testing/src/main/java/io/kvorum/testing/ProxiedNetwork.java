@@ -38,6 +38,13 @@ final class ProxiedNetwork implements Faults {
     }
 
     @Override
+    public void cutOutgoing(String member) {
+        requireOwners();
+        links.cutOutgoing(member);
+        apply();
+    }
+
+    @Override
     public boolean isIsolated(String member) {
         return links.isIsolated(member);
     }

@@ -181,8 +181,8 @@ public final class TestMember {
     }
 
     /**
-     * Simulates a full disk until {@link TestCluster#heal()}. While this member is the leader, writes fail with {@code
-     * etcdserver: mvcc: database space exceeded}, and reads succeed.
+     * Simulates a full disk until {@link TestCluster#heal()}. A leader transfers leadership to a member that has space. If there is
+     * none, writes fail with {@code etcdserver: mvcc: database space exceeded}, and reads succeed.
      *
      * @throws UnsupportedOperationException if its data is not in memory
      */
@@ -211,6 +211,16 @@ public final class TestMember {
      */
     public void isolate() {
         network.isolate(name());
+    }
+
+    /**
+     * Cuts the member off in one direction, until {@link TestCluster#heal()}. A child process loses the connections that it opens to other
+     * members, and keeps those that they open. In this JVM, the member's messages and calls are dropped.
+     *
+     * @throws UnsupportedOperationException if it is a child process and the system is not Linux
+     */
+    public void cutOutgoing() {
+        network.cutOutgoing(name());
     }
 
     /** Returns whether the member is running and considers itself the leader. A partitioned leader can do so for an election timeout. */

@@ -83,6 +83,8 @@ class CallsTest {
 
     @Test
     void callsGoToTheMembersInTurn() {
+        client.at(first.endpoint()).put("connected", "");
+        client.at(second.endpoint()).put("connected", "");
         for (int i = 0; i < 4; i++) {
             client.get("a");
         }
@@ -209,7 +211,7 @@ class CallsTest {
         assertThat(failure.code()).contains(ErrorCode.LEASE_NOT_FOUND);
         assertThat(failure.status()).isEqualTo(StatusCode.NOT_FOUND);
 
-        second.on("Put", call -> call.fail(2, "caf%C3%A9 100%"));
+        List.of(first, second).forEach(member -> member.on("Put", call -> call.fail(2, "caf%C3%A9 100%")));
         assertThat(failed(() -> client.put("a", "1")).text()).isEqualTo("café 100%");
     }
 

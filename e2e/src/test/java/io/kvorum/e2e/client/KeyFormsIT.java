@@ -52,7 +52,27 @@ final class KeyFormsIT {
                 Files.writeString(certificate, saved), Files.writeString(key, saved, StandardCharsets.UTF_16LE));
     }
 
+    /** The member starts with BoringSSL, because its own certificate and its CA are ordinary. */
+    @ParameterizedTest
+    @ValueSource(strings = {"genpkey -algorithm ED25519", "ecparam -genkey -name secp521r1"})
+    void theFirstConnectionWithAnUnusualClientCertificateSucceeds(String generate) {
+        openssl("ecparam -genkey -name prime256v1 -out key.pem");
+        openssl("req -x509 -key key.pem -subj /CN=ca -addext subjectAltName=IP:127.0.0.1 -out cert.pem");
+        openssl(generate + " -out client-key.pem");
+        openssl("req -x509 -CA cert.pem -CAkey key.pem -key client-key.pem -subj /CN=client -out client.pem");
+
+        assertMutualTls(
+                directory.resolve("cert.pem"),
+                directory.resolve("key.pem"),
+                directory.resolve("client.pem"),
+                directory.resolve("client-key.pem"));
+    }
+
     private static void assertMutualTls(Path certificate, Path key) {
+        assertMutualTls(certificate, key, certificate, key);
+    }
+
+    private static void assertMutualTls(Path certificate, Path key, Path clientCertificate, Path clientKey) {
         try (EmbeddedServers servers = new EmbeddedServers()) {
             String endpoint = servers.inMemory(
                             "listen-client-urls",
@@ -65,7 +85,8 @@ final class KeyFormsIT {
                             certificate.toString())
                     .clientEndpoint();
             try (EtcdClient client = EtcdClient.to(List.of(endpoint))
-                    .tls(TlsOptions.usual().withAuthorities(certificate).withCertificate(certificate, key))
+                    .tls(TlsOptions.usual().withAuthorities(certificate).withCertificate(clientCertificate, clientKey))
+                    .persistent(false)
                     .connectTimeout(LIMIT)
                     .timeout(LIMIT)
                     .build()) {

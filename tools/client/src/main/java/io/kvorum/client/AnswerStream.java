@@ -2,7 +2,6 @@ package io.kvorum.client;
 
 import com.google.protobuf.Parser;
 import io.kvorum.api.error.Retry;
-import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.Calls.OpenStream;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
@@ -81,8 +80,9 @@ public final class AnswerStream<A> implements AutoCloseable {
         }
         calls.avoid(current, failure);
         return !responded
-                && failure.status() == StatusCode.UNAVAILABLE
-                && (failure.retry() == Retry.SAFE || READ_ONLY.contains(method))
+                && Remedy.of(failure).isRetry()
+                && (Remedy.of(failure) != Remedy.REFUSED || failures < calls.memberCount() - 1)
+                && (failure.retry() != Retry.UNKNOWN_OUTCOME || READ_ONLY.contains(method))
                 && calls.mayWait(failure, ++failures, deadline);
     }
 

@@ -5,14 +5,16 @@ import com.google.protobuf.Parser;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.client.Member.Traffic;
 import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -93,17 +95,7 @@ final class Calls {
     /** Starts connecting, in the background, to the member that the next call will use. */
     void connect() {
         members.start();
-        Member first = members.next(); // before the call advances the round-robin position
-        members.start("etcd-client first connection", new Runnable() {
-            @Override
-            public void run() {
-                try {
-                    first.connected(limit());
-                } catch (EtcdException unreachable) {
-                    // The call detects the failure itself, and tries another member.
-                }
-            }
-        });
+        members.choice().first().pool(Traffic.CALLS).connectSoon();
     }
 
     /** Makes a read-only call. */
@@ -139,24 +131,52 @@ final class Calls {
     private <A> A call(
             String method, MessageLite request, ResponseReader<A> reader, Repeat repeat, Duration defaultTimeout) {
         Deadline deadline = Deadline.in(timeout == null ? defaultTimeout : timeout);
-        byte[] content = request.toByteArray();
+        LateReads late = new LateReads();
+        try {
+            return attempts(method, request.toByteArray(), reader, repeat, deadline, late);
+        } catch (EtcdException failure) {
+            if (late.isEmpty() || Remedy.of(failure) == Remedy.FINAL) {
+                throw failure;
+            }
+            return answer(late.take(), deadline, reader);
+        } finally {
+            late.close();
+        }
+    }
+
+    private <A> A attempts(
+            String method, byte[] content, ResponseReader<A> reader, Repeat repeat, Deadline deadline, LateReads late) {
         String name = repeat != Repeat.WITH_ID ? "" : id != null ? id : settings.requestIds() ? ids.next() : "";
         EtcdException inDoubt = null;
+        Set<Member> refusing = Set.of();
         int logins = 0;
         int failures = 0;
         while (true) {
-            Member member = member();
-            Deadline share = repeat == Repeat.ALWAYS ? deadline.share(others() - failures) : deadline;
+            StreamSource source = source(Traffic.CALLS, deadline, failures);
             String token = "";
             try {
-                Http2Connection connection = member.connected(share);
-                token = login.token(connection, share);
+                token = login.token(source, deadline);
                 Map<String, String> metadata = metadata(token, name);
-                if (inDoubt != null && !ids.remembered(connection, metadata, share)) {
+                if (inDoubt != null && !ids.remembered(source, metadata, deadline)) {
                     throw inDoubt;
                 }
-                A response = once(connection, method, content, metadata, share, reader);
-                member.served();
+                A response;
+                Http2Stream stream = source.open(method, metadata, deadline);
+                try {
+                    stream.send(content, true, deadline);
+                    Http2Stream responding = repeat == Repeat.NEVER
+                            ? stream
+                            : source.awaitResponse(stream, deadline, repeat == Repeat.ALWAYS ? late : null);
+                    response = answer(responding, deadline, reader);
+                    if (!name.isEmpty()) {
+                        ids.note(stream);
+                    }
+                    if (responding == stream) {
+                        source.member().served();
+                    }
+                } finally {
+                    late.closeUnlessLate(stream);
+                }
                 login.accepted();
                 return response;
             } catch (EtcdException failure) {
@@ -166,20 +186,32 @@ final class Calls {
                 if (login.renewed(failure, token) && logins++ < LOGINS_MAX) {
                     continue;
                 }
+                Remedy remedy = Remedy.of(failure);
                 boolean unknown = failure.retry() == Retry.UNKNOWN_OUTCOME && repeat != Repeat.ALWAYS;
                 boolean timedOut = failure.status() == StatusCode.DEADLINE_EXCEEDED;
-                if (timedOut || isRetryable(failure)) {
-                    members.leave(member);
+                if (timedOut || remedy.isRetry()) {
+                    source.member().failed(failure);
                 }
-                if (!isRetryable(failure) && !(timedOut && !deadline.passed()) || unknown && name.isEmpty()) {
+                if (remedy == Remedy.REFUSED) {
+                    refusing = new HashSet<>(refusing);
+                    refusing.add(source.member());
+                }
+                boolean retries = remedy.isRetry() && refusing.size() < memberCount() || timedOut && !deadline.passed();
+                if (!retries || unknown && name.isEmpty()) {
                     throw inDoubt == null ? failure : unknownOutcome(failure, inDoubt);
                 }
                 inDoubt = unknown ? failure : inDoubt;
                 failures++;
-                if (!mayWait(failure, failures, deadline)) {
+                if (late.hasResponse() || !mayWait(failure, failures, deadline)) {
                     throw inDoubt != null ? inDoubt : isClosed() ? closedFailure() : failure;
                 }
             }
+        }
+    }
+
+    private <A> A answer(Http2Stream stream, Deadline deadline, ResponseReader<A> reader) {
+        try (stream) {
+            return Exchange.answer(stream, deadline, settings.largestAnswer(), reader);
         }
     }
 
@@ -192,26 +224,11 @@ final class Calls {
         return others() + 1;
     }
 
-    private Member member() {
+    private StreamSource source(Traffic traffic, Deadline deadline, int failures) {
         members.start();
-        return only == null ? members.choose() : only;
-    }
-
-    private <A> A once(
-            Http2Connection connection,
-            String method,
-            byte[] content,
-            Map<String, String> metadata,
-            Deadline deadline,
-            ResponseReader<A> reader) {
-        try (Http2Stream stream = connection.open(method, metadata, deadline)) {
-            stream.send(content, true, deadline);
-            A response = Exchange.answer(stream, deadline, settings.largestAnswer(), reader);
-            if (metadata.containsKey(RequestIds.HEADER)) {
-                ids.note(stream);
-            }
-            return response;
-        }
+        long since = System.nanoTime();
+        Member member = only == null ? members.choice().choose(traffic, since, deadline, !settings.persistent()) : only;
+        return new StreamSource(member, member.pool(traffic), since, deadline, deadline.share(others() - failures));
     }
 
     private static Map<String, String> metadata(String token, String name) {
@@ -226,14 +243,6 @@ final class Calls {
             metadata.put(RequestIds.HEADER, name);
         }
         return metadata;
-    }
-
-    /** Whether the failure is transient, so that a retry may succeed on another member or later on the same one. */
-    private static boolean isRetryable(EtcdException failure) {
-        return failure.status() == StatusCode.UNAVAILABLE && failure.retry() != Retry.NEVER
-                || failure.is(ErrorCode.TOO_MANY_REQUESTS)
-                || failure.is(ErrorCode.PROPOSAL_DROPPED)
-                || failure.is(ErrorCode.NOT_PRIMARY_LESSOR);
     }
 
     /** Marks the outcome of the last failure as unknown, because an earlier attempt may have been applied. */
@@ -267,24 +276,34 @@ final class Calls {
      * @param callDeadline the deadline of the whole call, which the member enforces
      */
     OpenStream open(String method, boolean requireLeader, Deadline connectDeadline, Deadline callDeadline) {
+        return open(Traffic.CALLS, method, requireLeader, connectDeadline, callDeadline);
+    }
+
+    /** Starts a stream of lease renewals. */
+    OpenStream openRenewals(Deadline deadline) {
+        return open(Traffic.RENEWALS, "etcdserverpb.Lease/LeaseKeepAlive", true, deadline, deadline);
+    }
+
+    private OpenStream open(
+            Traffic traffic, String method, boolean requireLeader, Deadline connectDeadline, Deadline callDeadline) {
         Deadline limit = connectDeadline.orIn(settings.timeout());
         int failures = 0;
         while (true) {
-            Member member = member();
+            StreamSource source = source(traffic, limit, failures);
+            Member member = source.member();
             try {
-                Http2Connection connection = member.connected(limit);
-                String token = login.token(connection, limit);
+                String token = login.token(source, limit);
                 Map<String, String> metadata = new HashMap<>(metadata(token, ""));
                 if (requireLeader) {
                     metadata.put("hasleader", "true");
                 }
-                Http2Stream stream = connection.open(method, metadata, callDeadline);
-                member.served();
-                return new OpenStream(stream, member, token);
+                return new OpenStream(source.open(method, metadata, callDeadline), member, token);
             } catch (EtcdException failure) {
-                members.leave(member);
+                if (isTransient(failure)) {
+                    member.failed(failure);
+                }
                 member.warnIfUnreachable();
-                if (!isRetryable(failure) || !mayWait(failure, ++failures, limit)) {
+                if (!Remedy.of(failure).isRetry() || !mayWait(failure, ++failures, limit)) {
                     throw isClosed() ? closedFailure() : failure;
                 }
             }
@@ -304,18 +323,25 @@ final class Calls {
     /** Sends later calls to another member, if the failure may be specific to this stream's member. */
     void avoid(OpenStream failed, EtcdException failure) {
         if (isTransient(failure)) {
-            members.leave(failed.member());
+            failed.member().failed(failure);
         }
     }
 
     /** Whether a stream that failed this way may succeed later or elsewhere. A stopping member may cancel its calls. */
     boolean isTransient(EtcdException failure) {
-        return isRetryable(failure)
-                || login.awaitsRotation(failure)
-                || failure.status() == StatusCode.DEADLINE_EXCEEDED
-                || failure.is(ErrorCode.CANCELED)
-                || failure.is(ErrorCode.CONTEXT_CANCELED)
-                        && !Thread.currentThread().isInterrupted();
+        Remedy remedy = Remedy.of(failure);
+        boolean interrupted =
+                failure.is(ErrorCode.CONTEXT_CANCELED) && Thread.currentThread().isInterrupted();
+        return remedy.isRetry() || remedy == Remedy.ABANDONED && !interrupted || login.awaitsRotation(failure);
+    }
+
+    boolean isRepairable(EtcdException failure) {
+        Remedy remedy = Remedy.of(failure);
+        return isTransient(failure) || remedy == Remedy.OPERATOR || remedy == Remedy.LOG_IN && login.canRenew();
+    }
+
+    void warn(String warning) {
+        settings.warnings().accept(warning);
     }
 
     /** The deadline of a call that starts now. */

@@ -3,8 +3,11 @@ package io.kvorum.client;
 import io.kvorum.client.http2.Dial;
 import io.kvorum.client.http2.Endpoint;
 import io.kvorum.formats.CertificateNames;
+import io.kvorum.formats.UnusualCertificates;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -13,19 +16,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
 /** Performs a client's TLS handshakes, and rereads its files when they have changed. Thread-safe. */
 final class ClientTls implements Dial.Tls {
+    private static final int REPEATED_HANDSHAKES_MAX = 3;
+
     private final TlsOptions options;
     private final Consumer<String> warnings;
 
     // Guarded by this
     private @Nullable SSLContext context;
+    private @Nullable KeyManager ownKeys;
     private List<Object> loadedVersions = List.of();
 
     ClientTls(TlsOptions options, Consumer<String> warnings) {
@@ -37,10 +45,10 @@ final class ClientTls implements Dial.Tls {
     synchronized SSLContext context() {
         List<Object> versions = fileVersions();
         if (context == null) {
-            context = options.context();
+            context = load();
         } else if (!versions.equals(loadedVersions)) {
             try {
-                context = options.context();
+                context = load();
             } catch (IllegalArgumentException unusable) {
                 warnings.accept("cannot reload the TLS files; new connections keep using the old ones: "
                         + unusable.getMessage());
@@ -48,6 +56,23 @@ final class ClientTls implements Dial.Tls {
         }
         loadedVersions = versions;
         return context;
+    }
+
+    private SSLContext load() {
+        KeyManager keys = options.ownKeys();
+        SSLContext loaded = options.context(keys);
+        ownKeys = keys;
+        return loaded;
+    }
+
+    /** Whether a failed connection attempt should be repeated at once: a member may accept an unusual certificate only the second time. */
+    synchronized boolean mayRepeatHandshake(IOException failure, int repeats) {
+        return repeats < REPEATED_HANDSHAKES_MAX
+                && !(failure instanceof ConnectException || failure instanceof SocketTimeoutException)
+                && ownKeys instanceof X509KeyManager keys
+                && UnusualCertificates.presentedBy(keys)
+                        .filter(UnusualCertificates::isUnusual)
+                        .isPresent();
     }
 
     /** Does not read the files, because a pipe, as in {@code --key <(command)}, can be read only once. */

@@ -114,12 +114,30 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * Returns whether a call that failed this way may succeed later: an outage, a timeout, overload, or a supplied token or password that
-     * has expired, while this client is open. Whether it is safe to repeat a write is a separate question, which
+     * Returns whether a call that failed this way may succeed later: an outage, a timeout, overload, an alarm, a learner, or a supplied
+     * token or password that has expired, while this client is open. Whether it is safe to repeat a write is a separate question, which
      * {@link EtcdException#retry()} answers.
      */
     public boolean isTransient(EtcdException failure) {
         return !calls.isClosed() && calls.isTransient(failure);
+    }
+
+    /**
+     * Returns whether a failure is {@linkplain #isTransient transient}, or may end when an operator corrects a permission, a password or a
+     * proxy. Recipes that have been running wait for that.
+     */
+    public boolean isRepairable(EtcdException failure) {
+        return !calls.isClosed() && calls.isRepairable(failure);
+    }
+
+    /** Passes a warning to the client's {@linkplain ClientBuilder#warnings listener}. For recipes, which work in the background. */
+    public void warn(String warning) {
+        calls.warn(warning);
+    }
+
+    /** Returns whether the client has been closed. */
+    public boolean isClosed() {
+        return calls.isClosed();
     }
 
     /**

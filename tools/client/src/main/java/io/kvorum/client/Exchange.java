@@ -7,30 +7,15 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Map;
 
 /** A unary call to one member: one request and one response. */
 final class Exchange {
     private static final int BUFFERED_BYTES = 1 << 20;
 
     private Exchange() {}
-
-    static <A> A ask(
-            Http2Connection member,
-            String method,
-            byte[] request,
-            Map<String, String> metadata,
-            Deadline deadline,
-            Parser<A> parser) {
-        try (Http2Stream stream = member.open(method, metadata, deadline)) {
-            stream.send(request, true, deadline);
-            return answer(stream, deadline, Integer.MAX_VALUE, reader(parser));
-        }
-    }
 
     /** Reads the only response and the status after it. */
     static <A> A answer(Http2Stream stream, Deadline deadline, int largest, ResponseReader<A> reader) {

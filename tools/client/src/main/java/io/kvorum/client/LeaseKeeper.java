@@ -180,7 +180,7 @@ final class LeaseKeeper {
                 return; // an earlier batch has used up the time; these leases stay due
             }
             try {
-                OpenStream opened = calls.open("etcdserverpb.Lease/LeaseKeepAlive", true, deadline, deadline);
+                OpenStream opened = calls.openRenewals(deadline);
                 open = opened;
                 int left = unanswered.size();
                 for (KeptLease lease : unanswered) {

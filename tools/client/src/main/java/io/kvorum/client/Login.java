@@ -7,12 +7,10 @@ import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.formats.FileText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -22,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class Login {
     private final Settings settings;
     private final ReentrantLock fetching = new ReentrantLock();
+
+    /** Guarded by {@link #fetching}. */
+    private final LateReads lateLogins = new LateReads();
 
     /** Without a password the client does not log in. etcd's Go client behaves the same way. */
     private final boolean logsIn;
@@ -40,7 +41,7 @@ final class Login {
     }
 
     /** Returns the token, or an empty string for none. May call the member or the application's supplier. */
-    String token(Http2Connection member, Deadline deadline) {
+    String token(StreamSource member, Deadline deadline) {
         String present = token.get();
         if (present != null) {
             return present;
@@ -65,20 +66,21 @@ final class Login {
         return bare.isEmpty() ? given : bare; // a blank token must be rejected, not treated as no token
     }
 
-    private String logIn(Http2Connection member, Deadline deadline) {
+    private String logIn(StreamSource member, Deadline deadline) {
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(settings.user())
                 .setPassword(settings.password().get())
                 .build();
         try {
-            return Exchange.ask(
-                            member,
+            String received = member.exchange(
                             "etcdserverpb.Auth/Authenticate",
                             request.toByteArray(),
-                            Map.of(),
                             deadline,
+                            lateLogins,
                             AuthenticateResponse.parser())
                     .getToken();
+            lateLogins.close();
+            return received;
         } catch (EtcdException refusal) {
             if (refusal.is(ErrorCode.AUTH_NOT_ENABLED)) {
                 return "";
@@ -93,7 +95,7 @@ final class Login {
         boolean old = refusal.is(ErrorCode.INVALID_AUTH_TOKEN)
                 || refusal.is(ErrorCode.AUTH_OLD_REVISION)
                 || refusal.is(ErrorCode.USER_EMPTY) && used.isEmpty();
-        if (!old || !logsIn && !settings.token().isSupplied()) {
+        if (!old || !canRenew()) {
             return false;
         }
         String present = token.get();
@@ -101,6 +103,11 @@ final class Login {
             token.compareAndSet(present, null);
         }
         return true;
+    }
+
+    /** False if the client has a fixed token, or no credentials. */
+    boolean canRenew() {
+        return logsIn || settings.token().isSupplied();
     }
 
     /** Records that a call has succeeded. */

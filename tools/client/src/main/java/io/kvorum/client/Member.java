@@ -1,32 +1,25 @@
 package io.kvorum.client;
 
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Dial;
 import io.kvorum.client.http2.Endpoint;
 import io.kvorum.client.http2.Failures;
-import io.kvorum.client.http2.Http2Connection;
-import java.io.IOException;
-import java.net.SocketTimeoutException;
-import java.time.Duration;
+import io.kvorum.client.http2.Http2Stream;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One member and the connection to it, which is established on demand. Thread-safe. */
+/** One endpoint, its connections, and whether it can serve. After a failure, a probe in the background decides that. Thread-safe. */
 final class Member {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(5);
 
-    /** The least time after a failed connection attempt, however many calls want one. */
-    private static final long RECONNECT_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Calls avoid a member whose probe takes longer than this. */
+    private static final long SLOW_PROBE = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Enough that a quick restart of the member causes no warning. */
     private static final int FAILURES_BEFORE_WARNING = 8;
@@ -34,196 +27,183 @@ final class Member {
     /** Per outage. */
     private static final int WARNINGS_MAX = 10;
 
+    /** Best first. */
+    enum State {
+        READY,
+        /** It has no connection yet, and nothing speaks against it. */
+        UNCONNECTED,
+        /** It responds, but is a learner, has no leader, or refuses calls. */
+        UNFIT,
+        DOWN
+    }
+
+    /** Renewals have connections of their own, so that they never wait behind the application's calls. */
+    enum Traffic {
+        CALLS,
+        RENEWALS
+    }
+
+    private final Members members;
     private final Endpoint endpoint;
     private final Settings settings;
-    private final ClientTls tls;
-    private volatile @Nullable Http2Connection connection;
+    private final ConnectionPool calls;
+    private final ConnectionPool renewals;
 
-    /** The connections that have not ended yet. One that accepts no new calls may still have calls in progress. */
-    private final List<Http2Connection> connections = new CopyOnWriteArrayList<>();
+    /** Null unless the last call, connection attempt or probe has failed. */
+    private volatile @Nullable State trouble;
 
-    /** The connector threads that may still be alive. */
-    private final List<Thread> connectors = new CopyOnWriteArrayList<>();
-
-    private volatile Duration pingInterval;
+    private volatile long failedAt;
+    private volatile boolean probing;
+    private volatile long probedAt;
 
     // Guarded by this
-    private @Nullable Connector connector;
-    private @Nullable String closeReason;
+    private long pause;
+    private boolean wasConnected;
     private int connectFailures;
-    private String lastFailure = "";
+    private String lastConnectFailure = "";
     private final Set<String> warned = new HashSet<>();
 
-    /** The {@link System#nanoTime} until which other members are preferred. Valid only while {@link #pause} is not 0. */
-    private volatile long backoffUntil;
-
-    private volatile long pause;
-
-    Member(Endpoint endpoint, Settings settings, ClientTls tls) {
+    Member(Members members, Endpoint endpoint, Settings settings, ClientTls tls) {
+        this.members = members;
         this.endpoint = endpoint;
         this.settings = settings;
-        this.tls = tls;
-        this.pingInterval = settings.pingInterval();
+        this.calls = new ConnectionPool(this, settings, tls);
+        this.renewals = new ConnectionPool(this, settings, tls);
     }
 
     Endpoint endpoint() {
         return endpoint;
     }
 
-    /** False while the member is in backoff after a failure. */
-    boolean ready() {
-        return pause == 0 || System.nanoTime() - backoffUntil >= 0;
+    ConnectionPool pool(Traffic traffic) {
+        return traffic == Traffic.CALLS ? calls : renewals;
     }
 
-    /** Starts or extends the backoff after a failure that may be specific to this member. */
-    void failed() {
-        pause = Math.min(LONGEST_PAUSE, Math.max(FIRST_PAUSE, 2 * pause));
-        backoffUntil = System.nanoTime() + pause;
+    List<ConnectionPool> pools() {
+        return List.of(calls, renewals);
+    }
+
+    State state(Traffic traffic) {
+        State known = trouble;
+        if (known != null) {
+            return known;
+        }
+        if (probing && System.nanoTime() - probedAt > SLOW_PROBE) {
+            return State.DOWN;
+        }
+        return pool(traffic).isConnected() ? State.READY : State.UNCONNECTED;
+    }
+
+    /** The {@link System#nanoTime} of the last failure; valid only while the member is unfit or down. */
+    long failedAt() {
+        return failedAt;
     }
 
     void served() {
-        pause = 0;
+        if (trouble != null) {
+            trouble = null;
+        }
     }
 
-    /** @throws EtcdException if the member is unreachable; no request has been sent in that case */
-    Http2Connection connected(Deadline deadline) {
-        Http2Connection present = connection;
-        if (present != null && present.usable()) {
-            return present;
+    /** Records a failure that may be specific to this member. */
+    void failed(EtcdException failure) {
+        Remedy remedy = Remedy.of(failure);
+        boolean cannotServe = remedy == Remedy.OTHER_MEMBER && failure.code().isPresent();
+        markAs(cannotServe || remedy == Remedy.REFUSED || remedy == Remedy.WAIT ? State.UNFIT : State.DOWN);
+        if (cannotServe || failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)) {
+            calls.replaceConnections();
+            renewals.replaceConnections();
         }
-        Connector attempt;
+    }
+
+    /** The pause before the next probe doubles while failures follow each other. */
+    private synchronized void markAs(State state) {
+        long now = System.nanoTime();
+        if (pause == 0 || now - failedAt > 2 * LONGEST_PAUSE) {
+            pause = FIRST_PAUSE;
+        } else if (now - failedAt >= pause) {
+            pause = Math.min(LONGEST_PAUSE, 2 * pause);
+        }
+        failedAt = now;
+        trouble = state;
+    }
+
+    void connected() {
         synchronized (this) {
-            if (closeReason != null) {
-                throw EtcdException.unreached(closeReason, null);
+            wasConnected = true;
+            connectFailures = 0;
+            warned.clear();
+        }
+        members.signal();
+    }
+
+    void connectFailed(Throwable failure) {
+        synchronized (this) {
+            connectFailures++;
+            lastConnectFailure = Failures.reason(failure);
+            markAs(State.DOWN);
+        }
+        members.signal();
+    }
+
+    /** Probes a member that has failed, once its pause is over. */
+    void probeIfDue() {
+        if (trouble != null && isPauseOver()) {
+            probe();
+        }
+    }
+
+    private synchronized boolean isPauseOver() {
+        return System.nanoTime() - failedAt >= pause;
+    }
+
+    /** Starts a probe, unless one is running. */
+    void probe() {
+        synchronized (this) {
+            if (probing) {
+                return;
             }
-            present = connection;
-            if (present != null && present.usable()) {
-                return present; // another thread has connected meanwhile
+            probedAt = System.nanoTime();
+            probing = true;
+        }
+        members.start("etcd-client probe", this::runProbe);
+    }
+
+    /** The health service needs no login, and a learner or a member without a leader rejects it like any other call. */
+    private void runProbe() {
+        Deadline deadline = Deadline.in(settings.attemptTimeout().multipliedBy(2));
+        try (Http2Stream stream =
+                calls.open("grpc.health.v1.Health/Check", Map.of("hasleader", "true"), deadline, deadline, probedAt)) {
+            stream.send(new byte[0], true, deadline);
+            stream.next(deadline, settings.largestAnswer());
+            served();
+        } catch (EtcdException failure) {
+            Remedy remedy = Remedy.of(failure);
+            if (remedy.isRetry() || remedy == Remedy.ABANDONED) {
+                failed(failure);
+                calls.replaceConnections();
+            } else {
+                served(); // a proxy may not forward this service
             }
-            attempt = connector;
-            if (attempt == null) {
-                attempt = new Connector(connectFailures == 0 ? 0 : RECONNECT_PAUSE);
-                attempt.start();
-                connector = attempt;
-                connectors.removeIf(earlier -> !earlier.isAlive());
-                connectors.add(attempt);
-            }
+        } finally {
+            probing = false;
+            members.signal();
         }
-        try {
-            // The attempt has the same timeout, and knows the better reason. Only resolving the name can take longer.
-            return attempt.result.get(
-                    deadline.orIn(settings.connectTimeout().multipliedBy(2)).left(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException failed) {
-            throw unreached(Objects.requireNonNull(failed.getCause()));
-        } catch (TimeoutException late) {
-            throw unreached(new SocketTimeoutException());
-        } catch (InterruptedException interrupted) {
-            throw Deadline.interrupted(interrupted);
-        }
-    }
-
-    private synchronized EtcdException unreached(Throwable cause) {
-        return EtcdException.unreached(
-                closeReason == null ? endpoint.name() + ": " + Failures.reason(cause) : closeReason, cause);
-    }
-
-    /** Connects for all waiting calls, so that no caller's deadline or interrupt ends the attempt of another. */
-    private final class Connector extends Thread {
-        private final CompletableFuture<Http2Connection> result = new CompletableFuture<>();
-        private final long delay;
-
-        Connector(long delay) {
-            super("etcd-client connect " + endpoint.name());
-            this.delay = delay;
-            setDaemon(true);
-        }
-
-        @Override
-        public void run() {
-            Dial dial = new Dial(endpoint, tls);
-            try {
-                TimeUnit.NANOSECONDS.sleep(delay);
-                Http2Connection made = dial.connect(endpoint.addresses(), Deadline.in(connectTimeout()));
-                adopt(made);
-                result.complete(made);
-            } catch (Throwable failure) {
-                connectFailed(failure);
-                result.completeExceptionally(failure);
-            }
-            Thread.interrupted(); // meant for the attempt, which has ended
-            dial.join();
-        }
-    }
-
-    /** Even without a configured timeout, one silent server must not block all later attempts. */
-    private Duration connectTimeout() {
-        return settings.connectTimeout().isZero() ? Duration.ofMinutes(2) : settings.connectTimeout();
-    }
-
-    private synchronized void adopt(Http2Connection made) {
-        Http2Connection previous = connection;
-        if (previous != null && previous.pingedTooOften()) {
-            pingInterval = pingInterval.multipliedBy(2);
-        }
-        connections.removeIf(Http2Connection::ended);
-        connections.add(made);
-        connection = made;
-        connector = null;
-        connectFailures = 0;
-        warned.clear();
-        if (closeReason != null) {
-            made.close(closeReason);
-            made.join();
-        }
-    }
-
-    private synchronized void connectFailed(Throwable failure) {
-        connector = null;
-        connectFailures++;
-        lastFailure = Failures.reason(failure);
     }
 
     /** Warns once for each reason why reconnecting keeps failing. For streams, which retry without telling their callers. */
     void warnIfUnreachable() {
         String reason;
         synchronized (this) {
-            if (connection == null
-                    || closeReason != null
+            if (!wasConnected
+                    || members.isClosed()
                     || connectFailures < FAILURES_BEFORE_WARNING
                     || warned.size() == WARNINGS_MAX
-                    || !warned.add(lastFailure)) {
+                    || !warned.add(lastConnectFailure)) {
                 return;
             }
-            reason = lastFailure;
+            reason = lastConnectFailure;
         }
         settings.warnings().accept("cannot reconnect to " + endpoint.name() + ": " + reason + "; still trying");
-    }
-
-    void tend() {
-        for (Http2Connection present : connections) {
-            present.tend(pingInterval, settings.pingTimeout());
-        }
-    }
-
-    /** Fails all calls, and waits for the reader threads to exit. */
-    void close(String reason) {
-        synchronized (this) {
-            closeReason = reason;
-            if (connector != null) {
-                connector.interrupt();
-                connector.result.completeExceptionally(new IOException(reason));
-            }
-        }
-        for (Http2Connection present : connections) {
-            present.close(reason);
-            present.join();
-        }
-    }
-
-    /** Waits for the connector threads after {@link #close}: at most a second for each, as a name lookup cannot be interrupted. */
-    void join() throws InterruptedException {
-        for (Thread thread : connectors) {
-            thread.join(1_000);
-        }
     }
 }

@@ -3,22 +3,25 @@ package io.kvorum.client;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Endpoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The members of a cluster, and the choice of one for each call. Thread-safe. */
+/** The members of a cluster, and the client's threads. Thread-safe. */
 final class Members {
     private static final long KEEPALIVE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final List<Member> all = new ArrayList<>();
-    private final boolean balanced;
-    private final AtomicInteger next = new AtomicInteger();
+    private final MemberChoice choice;
+    private final Duration connectLimit;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
+    private final Condition changed = lock.newCondition();
+    private final AtomicLong changes = new AtomicLong();
     private volatile boolean closed;
     private volatile String closeReason = "";
 
@@ -37,9 +40,10 @@ final class Members {
             tls.context(); // fails the builder if a file is unusable
         }
         for (Endpoint endpoint : settings.endpoints()) {
-            all.add(new Member(endpoint, settings, tls));
+            all.add(new Member(this, endpoint, settings, tls));
         }
-        balanced = settings.balanced();
+        choice = new MemberChoice(this, all, settings.balanced());
+        connectLimit = settings.attemptTimeout().multipliedBy(2);
     }
 
     int count() {
@@ -56,31 +60,43 @@ final class Members {
         throw new IllegalArgumentException(endpoint + " is not one of this client's endpoints");
     }
 
-    /** Chooses the member for a call, preferring one that is not in backoff. */
-    Member choose() {
-        int first = balanced ? next.getAndIncrement() : next.get();
-        for (int i = 0; i < all.size(); i++) {
-            Member member = all.get(Math.floorMod(first + i, all.size()));
-            if (member.ready()) {
-                return member;
-            }
+    MemberChoice choice() {
+        return choice;
+    }
+
+    /** How long a call waits for a connection attempt, whose name lookup has no timeout. */
+    Duration connectLimit() {
+        return connectLimit;
+    }
+
+    /** A connection attempt or a probe has ended. */
+    void signal() {
+        lock.lock();
+        try {
+            changes.incrementAndGet();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
         }
-        return all.get(Math.floorMod(first, all.size()));
     }
 
-    /** The member that {@link #choose} will return next, unless it is in backoff by then. */
-    Member next() {
-        return all.get(Math.floorMod(next.get(), all.size()));
+    /** Counts the calls of {@link #signal}. */
+    long changes() {
+        return changes.get();
     }
 
-    /** Records a member's failure, so that the next call goes to another member. */
-    void leave(Member failed) {
-        failed.failed();
-        if (!balanced) {
-            int present = next.get();
-            if (all.get(Math.floorMod(present, all.size())) == failed) {
-                next.compareAndSet(present, present + 1);
+    /** Waits until {@link #changes} differs from {@code seen}; false at the deadline, or if the client was closed. */
+    boolean awaitChange(long seen, Deadline deadline) {
+        lock.lock();
+        try {
+            while (changes.get() == seen && !closed && !deadline.passed()) {
+                changed.awaitNanos(deadline.left());
             }
+            return changes.get() != seen && !closed;
+        } catch (InterruptedException interrupted) {
+            throw Deadline.interrupted(interrupted);
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -125,7 +141,9 @@ final class Members {
         public void run() {
             while (pause(KEEPALIVE_CHECK_NANOS)) {
                 for (Member member : all) {
-                    member.tend();
+                    for (ConnectionPool pool : member.pools()) {
+                        pool.tend();
+                    }
                 }
             }
         }
@@ -162,11 +180,14 @@ final class Members {
             closeReason = closed ? closeReason : reason;
             closed = true;
             ended.signalAll();
+            changed.signalAll();
         } finally {
             lock.unlock();
         }
         for (Member member : all) {
-            member.close(closeReason);
+            for (ConnectionPool pool : member.pools()) {
+                pool.close(closeReason);
+            }
         }
     }
 
@@ -174,7 +195,9 @@ final class Members {
     void join() {
         try {
             for (Member member : all) {
-                member.join();
+                for (ConnectionPool pool : member.pools()) {
+                    pool.join();
+                }
             }
             for (Thread thread : threads) {
                 if (thread != Thread.currentThread()) {

@@ -5,7 +5,6 @@ import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
-import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -45,7 +44,7 @@ final class RequestIds {
     }
 
     /** Whether this member's cluster supports request ids. Probes the member with a read if no response has shown it yet. */
-    boolean remembered(Http2Connection member, Map<String, String> metadata, Deadline deadline) {
+    boolean remembered(StreamSource member, Map<String, String> metadata, Deadline deadline) {
         if (!remembered) {
             try (Http2Stream stream = member.open("etcdserverpb.KV/Range", metadata, deadline)) {
                 stream.send(smallestRead(), true, deadline);

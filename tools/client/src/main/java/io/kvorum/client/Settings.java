@@ -23,6 +23,11 @@ record Settings(
         int largestAnswer,
         Consumer<String> warnings) {
 
+    /** The timeout of a connection attempt. Even if none is configured, one silent server must not block all later attempts. */
+    Duration attemptTimeout() {
+        return connectTimeout.isZero() ? Duration.ofMinutes(2) : connectTimeout;
+    }
+
     Settings withPersistence() {
         return new Settings(
                 endpoints,

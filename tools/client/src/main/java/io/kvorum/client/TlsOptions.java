@@ -113,8 +113,16 @@ public final class TlsOptions {
      * @throws IllegalArgumentException if a file is unreadable or invalid; the message names it
      */
     public SSLContext context() {
-        KeyManager own =
-                certificate == null ? keyManager : PemFiles.keyManager(certificate, Objects.requireNonNull(key));
+        return context(ownKeys());
+    }
+
+    /** Reads the certificate and key files; null if the client presents no certificate. */
+    @Nullable
+    KeyManager ownKeys() {
+        return certificate == null ? keyManager : PemFiles.keyManager(certificate, Objects.requireNonNull(key));
+    }
+
+    SSLContext context(@Nullable KeyManager own) {
         TrustManager trusted = caBundle == null ? trustManager : PemFiles.trustManager(caBundle);
         if (unverified) {
             trusted = new TrustAllManager();

@@ -166,7 +166,8 @@ public final class WatchGroup implements AutoCloseable {
         } else {
             // If no stream could be opened, every member has been tried.
             initialFailures += failed == null ? calls.memberCount() - initialFailures % calls.memberCount() : 1;
-            if (!calls.mayWait(failure, initialFailures, connectLimit)) {
+            boolean refusedByAll = Remedy.of(failure) == Remedy.REFUSED && initialFailures >= calls.memberCount();
+            if (refusedByAll || !calls.mayWait(failure, initialFailures, connectLimit)) {
                 throw failure;
             }
         }

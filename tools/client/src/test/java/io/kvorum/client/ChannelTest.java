@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import javax.net.ServerSocketFactory;
@@ -132,12 +133,12 @@ final class ChannelTest {
         member.on("Leave", call -> call.leave(call.number() - 2, "too_many_pings"));
         Http2Stream earlier = call("Echo");
         read(earlier);
-        assertThat(connection.pingedTooOften()).isFalse();
+        assertThat(connection.takeTooManyPings()).isFalse();
 
         EtcdException refused = catchThrowableOfType(EtcdException.class, () -> read(call("Leave")));
         assertThat(refused.text()).contains("too_many_pings");
         assertThat(refused.retry()).isEqualTo(Retry.SAFE);
-        assertThat(connection.pingedTooOften()).isTrue();
+        assertThat(connection.takeTooManyPings()).isTrue();
         assertThat(connection.usable()).isFalse();
         earlier.send(new byte[0], true, Deadline.NEVER);
         read(earlier);
@@ -219,7 +220,7 @@ final class ChannelTest {
     }
 
     private Http2Stream call(String method) {
-        Http2Stream stream = connection.open("test/" + method, Map.of(), Deadline.NEVER);
+        Http2Stream stream = Objects.requireNonNull(connection.tryOpen("test/" + method, Map.of(), Deadline.NEVER));
         stream.send(new byte[0], false, Deadline.NEVER);
         return stream;
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ public final class Http2Connection implements AutoCloseable {
     /** Raises the connection's window from its default to the maximum, as each stream has its own limit. */
     private static final int WINDOW_INCREMENT = Integer.MAX_VALUE - Frames.DEFAULT_WINDOW;
 
+    private final long openedAt = System.nanoTime();
     private final Socket socket;
     private final ChannelSocket wire;
     private final String name;
@@ -31,7 +33,7 @@ public final class Http2Connection implements AutoCloseable {
     private volatile long lastReadAt = System.nanoTime();
 
     private volatile long lastPingAt;
-    private volatile boolean pingedTooOften;
+    private final AtomicBoolean pingedTooOften = new AtomicBoolean();
 
     /**
      * Sends the connection preface and waits for the server's, so no request has been sent if this fails.
@@ -96,8 +98,12 @@ public final class Http2Connection implements AutoCloseable {
         }
     }
 
-    /** Starts a call unless its deadline has passed: a server would execute a request whose caller no longer waits. */
-    public Http2Stream open(String method, Map<String, String> metadata, Deadline deadline) {
+    /**
+     * Starts a call unless its deadline has passed: a server would execute a request whose caller no longer waits.
+     *
+     * @return null if the connection has no {@linkplain #hasRoom room}
+     */
+    public @Nullable Http2Stream tryOpen(String method, Map<String, String> metadata, Deadline deadline) {
         if (deadline.passed()) {
             throw Deadline.exceeded(null);
         }
@@ -111,8 +117,7 @@ public final class Http2Connection implements AutoCloseable {
         }
         byte[] block = headers.toByteArray();
         Http2Stream stream = begin(block, deadline);
-        while (stream == null) {
-            streams.awaitPlace(deadline);
+        while (stream == null && streams.awaitPlace(deadline)) {
             stream = begin(block, deadline);
         }
         return stream;
@@ -238,7 +243,7 @@ public final class Http2Connection implements AutoCloseable {
         @Override
         public void goAway(int lastStream, String debugData) {
             if (debugData.equals("too_many_pings")) {
-                pingedTooOften = true;
+                pingedTooOften.set(true);
             }
             leave(lastStream, debugData.isEmpty() ? "" : ": " + debugData);
         }
@@ -268,6 +273,25 @@ public final class Http2Connection implements AutoCloseable {
     /** Whether the connection accepts new calls. */
     public boolean usable() {
         return streams.usable();
+    }
+
+    /** Whether the connection accepts new calls, and has fewer than the server allows. */
+    public boolean hasRoom() {
+        return streams.hasRoom();
+    }
+
+    /** Stops new calls if the connection has this age, and closes it after the last one. */
+    public void retireIfOlderThan(Duration age) {
+        if (System.nanoTime() - openedAt > age.toNanos()) {
+            leave(Integer.MAX_VALUE, "");
+        }
+    }
+
+    /** A connection without calls cannot ping, and a firewall may forget it. Closes it after three ping intervals. */
+    public void closeIfIdle(Duration interval) {
+        if (!interval.isZero() && (System.nanoTime() - lastReadAt) / 3 > interval.toNanos() && streams.idle()) {
+            leave(Integer.MAX_VALUE, "");
+        }
     }
 
     /**
@@ -313,9 +337,9 @@ public final class Http2Connection implements AutoCloseable {
         fail(reason, null);
     }
 
-    /** Whether the server has ended the connection because of its keepalive pings. The next one must ping less often. */
-    public boolean pingedTooOften() {
-        return pingedTooOften;
+    /** True once if the server has ended the connection because of its keepalive pings. The next one must ping less often. */
+    public boolean takeTooManyPings() {
+        return pingedTooOften.getAndSet(false);
     }
 
     /** Whether the reader thread has exited. */

@@ -245,6 +245,31 @@ public final class Http2Stream implements AutoCloseable {
         }
     }
 
+    /** Waits until response data has arrived or the call has ended; false if the deadline passes first. */
+    public boolean awaitResponse(Deadline deadline) {
+        streams.lock.lock();
+        try {
+            while (start == end && !isFinished() && !deadline.passed()) {
+                changed.awaitNanos(deadline.left());
+            }
+            return start != end || isFinished();
+        } catch (InterruptedException interrupted) {
+            throw Deadline.interrupted(interrupted);
+        } finally {
+            streams.lock.unlock();
+        }
+    }
+
+    /** Whether response data is waiting to be read. */
+    public boolean hasData() {
+        streams.lock.lock();
+        try {
+            return start != end;
+        } finally {
+            streams.lock.unlock();
+        }
+    }
+
     private void checkEnd(boolean withinMessage) {
         throwError();
         if (withinMessage) {

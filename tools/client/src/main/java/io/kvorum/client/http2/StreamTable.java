@@ -2,7 +2,6 @@ package io.kvorum.client.http2;
 
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.StatusCode;
-import io.kvorum.client.error.EtcdException;
 import io.kvorum.formats.Frames;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -52,15 +51,12 @@ final class StreamTable {
         this.wire = wire;
     }
 
-    /** Creates a stream; null if the server's limit of concurrent streams is reached, or the socket is congested. */
+    /** Creates a stream; null if the connection has no room, or the socket is congested. */
     @Nullable
     Http2Stream register(Http2Connection connection, Deadline deadline) {
         lock.lock();
         try {
-            if (draining) {
-                throw EtcdException.unreached(name + " is closing the connection", null);
-            }
-            if (isFull()) {
+            if (draining || isFull()) {
                 return null;
             }
             lastId += 2;
@@ -75,13 +71,24 @@ final class StreamTable {
         }
     }
 
-    /** Waits until {@link #register} may succeed. */
-    void awaitPlace(Deadline deadline) {
+    /** Waits until {@link #register} may succeed; false if the connection has no room. */
+    boolean awaitPlace(Deadline deadline) {
         lock.lock();
         try {
-            while (isFull() && !draining) {
+            while (isFull() && hasRoom()) {
                 deadline.await(slotFreed);
             }
+            return hasRoom();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A server that allows no streams at all is waited for, because a further connection would not help. */
+    boolean hasRoom() {
+        lock.lock();
+        try {
+            return !draining && streams.size() < Math.max(1, streamsMax);
         } finally {
             lock.unlock();
         }
@@ -282,7 +289,6 @@ final class StreamTable {
         try {
             boolean needsReset = streams.remove(stream.id) != null && stream.needsReset();
             stream.fail(StatusCode.CANCELED, ErrorCode.CONTEXT_CANCELED.text(), false, null);
-            slotFreed.signal();
             return needsReset;
         } finally {
             lock.unlock();

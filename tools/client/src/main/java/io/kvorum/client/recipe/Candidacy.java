@@ -1,5 +1,6 @@
 package io.kvorum.client.recipe;
 
+import io.kvorum.client.error.EtcdException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,9 +18,16 @@ public final class Candidacy implements Subscription {
     static Candidacy start(WaitQueue queue, Consumer<Ownership> onElected, Runnable onLost) {
         Candidacy candidacy = new Candidacy();
         candidacy.worker.start(queue.client(), () -> {
-            while (true) {
-                if (!candidacy.lead(queue, onElected, onLost)) {
-                    Retries.backOff();
+            for (boolean hasLed = false; ; hasLed = true) {
+                try {
+                    if (!candidacy.lead(queue, onElected, onLost)) {
+                        Retries.backOff();
+                    }
+                } catch (EtcdException failure) {
+                    if (!hasLed) {
+                        throw failure;
+                    }
+                    Retries.awaitRepair(queue.client(), failure);
                 }
             }
         });

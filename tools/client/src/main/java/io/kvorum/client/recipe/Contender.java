@@ -26,6 +26,10 @@ final class Contender {
     private final @Nullable KeptLease callersLease;
     private final Deadline deadline;
     private boolean observing;
+
+    /** Whether it has had a place in the queue. Before that, a missing permission is a mistake that its caller must hear of. */
+    private boolean admitted;
+
     private @Nullable Ticket ticket;
     private long retryDelay = Retries.FIRST_DELAY_NANOS;
 
@@ -103,9 +107,10 @@ final class Contender {
             leaveInBackground();
             return deadline.passed() ? new TimedOut() : retry();
         } catch (EtcdException failure) {
-            if (!client.isTransient(failure) || deadline.passed()) {
+            if (!(admitted ? client.isRepairable(failure) : client.isTransient(failure)) || deadline.passed()) {
                 throw failure;
             }
+            RecipeLog.waiting(client, failure);
             return retry();
         }
     }
@@ -147,6 +152,7 @@ final class Contender {
                     : new Ticket(queue, callersLease, false);
         }
         ticket.enter();
+        admitted = true;
         Ticket.Position position = ticket.position();
         List<KeyValue> blockers = queue.admission().blockers(position.ahead());
         if (blockers.isEmpty()) {

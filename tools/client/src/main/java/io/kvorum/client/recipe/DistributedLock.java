@@ -42,10 +42,10 @@ public final class DistributedLock {
     }
 
     /**
-     * Waits for the lock, through outages of any length. If the lease expires meanwhile, the caller joins the queue again at its end.
+     * Waits for the lock, through outages and alarms of any length. If the lease expires meanwhile, the caller joins the queue again at its end.
      *
      * @throws InterruptedException if the thread is interrupted; the caller has left the queue
-     * @throws EtcdException if the cluster rejects a request, for example for a missing permission, or if the client is closed
+     * @throws EtcdException if the caller cannot join the queue, for example for a missing permission, or if the client is closed
      */
     public Ownership lock() throws InterruptedException {
         return queue.acquire();

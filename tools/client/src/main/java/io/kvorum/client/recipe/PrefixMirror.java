@@ -124,10 +124,11 @@ final class PrefixMirror {
                 follow();
             } catch (EtcdException failure) {
                 // A page of the load can also find its revision compacted, or beyond that of a restored cluster.
-                if (!failure.is(ErrorCode.COMPACTED) && !failure.is(ErrorCode.FUTURE_REVISION)) {
-                    Retries.requireTransient(client, failure);
+                if (failure.is(ErrorCode.COMPACTED) || failure.is(ErrorCode.FUTURE_REVISION)) {
+                    Retries.backOff();
+                } else {
+                    Retries.awaitRepair(client, failure);
                 }
-                Retries.backOff();
             }
             Retries.checkInterrupt();
         }

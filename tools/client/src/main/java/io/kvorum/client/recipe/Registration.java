@@ -43,22 +43,30 @@ final class Registration {
     private void maintain() throws InterruptedException {
         try {
             while (true) {
-                // Reads first, so that the periodic check of a healthy registration writes nothing.
-                Transaction.Result<String, String> present = Retries.call(
-                        client,
-                        Deadline.NEVER,
-                        () -> Keys.strings(client).transaction().ifPresent(key).commit());
-                if (present.succeeded()) {
-                    // A lease that is no longer renewed expires, and the deletion of its key ends this wait.
-                    Retries.await(Background.of(client)
-                            .deletions()
-                            .watch(client, ByteString.copyFromUtf8(key), present.revision(), Deadline.in(ttl)));
-                } else {
-                    write(keys -> keys.putIfAbsent(key, value));
+                try {
+                    keepPresent();
+                } catch (EtcdException failure) {
+                    Retries.awaitRepair(client, failure);
                 }
             }
         } finally {
             revoke();
+        }
+    }
+
+    private void keepPresent() throws InterruptedException {
+        // Reads first, so that the periodic check of a healthy registration writes nothing.
+        Transaction.Result<String, String> present = Retries.call(
+                client,
+                Deadline.NEVER,
+                () -> Keys.strings(client).transaction().ifPresent(key).commit());
+        if (present.succeeded()) {
+            // A lease that is no longer renewed expires, and the deletion of its key ends this wait.
+            Retries.await(Background.of(client)
+                    .deletions()
+                    .watch(client, ByteString.copyFromUtf8(key), present.revision(), Deadline.in(ttl)));
+        } else {
+            write(keys -> keys.putIfAbsent(key, value));
         }
     }
 

@@ -57,6 +57,17 @@ final class Retries {
         if (!client.isTransient(failure)) {
             throw failure;
         }
+        RecipeLog.waiting(client, failure);
+    }
+
+    /** For a recipe that has been running: returns after a pause, unless the failure can never end. */
+    static void awaitRepair(EtcdClient client, EtcdException failure) throws InterruptedException {
+        checkInterrupt();
+        if (!client.isRepairable(failure)) {
+            throw failure;
+        }
+        RecipeLog.waiting(client, failure);
+        backOff();
     }
 
     static void backOff() throws InterruptedException {

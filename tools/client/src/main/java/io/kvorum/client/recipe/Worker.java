@@ -27,6 +27,9 @@ final class Worker implements Subscription {
                     return true;
                 })
                 .whenComplete((done, failure) -> {
+                    if (failure != null && !client.isClosed()) {
+                        client.warn("a recipe has stopped, because it cannot succeed: " + failure);
+                    }
                     // In this order, so that a dependent stage may call close.
                     finished.countDown();
                     if (failure == null) {

@@ -113,7 +113,7 @@ class FlowControlTest {
     @Test
     void framesDoNotWakeSendersThatTheyDoNotUnblock() throws IOException {
         Thread blocked = startSender(1);
-        Http2Stream other = connection.open("a/B", Map.of(), Deadline.NEVER);
+        Http2Stream other = Objects.requireNonNull(connection.tryOpen("a/B", Map.of(), Deadline.NEVER));
         for (int i = 0; i < 300; i++) {
             send(Frames.WINDOW_UPDATE, 0, Frames.bytes(1));
             send(Frames.WINDOW_UPDATE, other.id, Frames.bytes(1));
@@ -133,7 +133,7 @@ class FlowControlTest {
         ping();
         for (int i = 0; i < 8; i++) {
             start(() -> {
-                try (Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER)) {
+                try (Http2Stream stream = Objects.requireNonNull(connection.tryOpen("a/B", Map.of(), Deadline.NEVER))) {
                     stream.send(new byte[0], true, Deadline.NEVER);
                 }
             });
@@ -147,7 +147,7 @@ class FlowControlTest {
     void aStreamThatOnlyTheServerHasEndedIsReset(boolean clientEnds, boolean serverResets, int expected)
             throws IOException {
         setting(Frames.INITIAL_WINDOW_SIZE, 100);
-        try (Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER)) {
+        try (Http2Stream stream = Objects.requireNonNull(connection.tryOpen("a/B", Map.of(), Deadline.NEVER))) {
             stream.send(new byte[0], clientEnds, Deadline.NEVER);
             String trailers = "\210\0\14content-type\20application/grpc\0\13grpc-status\1" + "0";
             send(
@@ -187,7 +187,7 @@ class FlowControlTest {
     }
 
     private Thread startSender(int bytes) {
-        Http2Stream stream = connection.open("a/B", Map.of(), Deadline.NEVER);
+        Http2Stream stream = Objects.requireNonNull(connection.tryOpen("a/B", Map.of(), Deadline.NEVER));
         return start(() -> stream.send(new byte[bytes], true, Deadline.NEVER));
     }
 

@@ -1,9 +1,8 @@
 package io.kvorum.transport.netty.tls;
 
+import io.kvorum.formats.UnusualCertificates;
 import io.kvorum.spi.tls.TlsCredentials;
-import java.security.PublicKey;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.EdECPublicKey;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,36 +16,21 @@ import javax.net.ssl.SSLSession;
  * usually alike, and the outcome of a handshake can change the choice for later connections.
  */
 final class NativeLimits {
-    private static final int CURVE_BITS_MAX = 384;
-    private static final int DIGITAL_SIGNATURE = 0;
-
     private NativeLimits() {}
 
     /** Whether Java's TLS is the better choice from the start. */
     static boolean exceededBy(TlsCredentials credentials) {
-        return own(credentials).filter(NativeLimits::exceededBy).isPresent()
+        return own(credentials).filter(UnusualCertificates::isUnusual).isPresent()
                 || credentials.clientCertificateRequired()
                         && Stream.of(credentials.trustManager().getAcceptedIssuers())
                                 .anyMatch(authority -> authority.getPublicKey() instanceof EdECPublicKey);
     }
 
-    /**
-     * The native library cannot verify P-521 signatures, which etcd uses for its self-signed certificates, or Ed25519 signatures, which
-     * Netty cannot create either. It also requires a key usage extension, if present, to include digitalSignature.
-     */
-    private static boolean exceededBy(X509Certificate certificate) {
-        PublicKey key = certificate.getPublicKey();
-        boolean[] usage = certificate.getKeyUsage();
-        return key instanceof EdECPublicKey
-                || key instanceof ECPublicKey curve
-                        && curve.getParams().getOrder().bitLength() > CURVE_BITS_MAX
-                || usage != null && !usage[DIGITAL_SIGNATURE];
-    }
-
     /** Whether the peer's certificate was accepted, and exceeds the limits of the native library. */
     static boolean exceededByPeer(SSLSession session) {
         try {
-            return session.getPeerCertificates()[0] instanceof X509Certificate shown && exceededBy(shown);
+            return session.getPeerCertificates()[0] instanceof X509Certificate shown
+                    && UnusualCertificates.isUnusual(shown);
         } catch (SSLPeerUnverifiedException none) {
             return false;
         }
@@ -70,12 +54,6 @@ final class NativeLimits {
 
     /** The certificate that is presented to the peer. */
     static Optional<X509Certificate> own(TlsCredentials credentials) {
-        return credentials
-                .keyManager()
-                .flatMap(own -> Stream.of("EC", "RSA", "EdDSA")
-                        .map(kind -> own.getServerAliases(kind, null))
-                        .filter(aliases -> aliases != null && aliases.length > 0)
-                        .map(aliases -> own.getCertificateChain(aliases[0])[0])
-                        .findFirst());
+        return credentials.keyManager().flatMap(UnusualCertificates::presentedBy);
     }
 }

@@ -1,0 +1,15 @@
+package io.kvorum.e2e.troubles;
+
+/**
+ * What a trouble did to applications.
+ *
+ * @param longestPauseMillis the longest time from a request's first attempt to its success
+ */
+record Harm(long locksLost, long eventsMissed, long longestPauseMillis) {
+    Harm plus(Harm other) {
+        return new Harm(
+                locksLost + other.locksLost,
+                eventsMissed + other.eventsMissed,
+                Math.max(longestPauseMillis, other.longestPauseMillis));
+    }
+}

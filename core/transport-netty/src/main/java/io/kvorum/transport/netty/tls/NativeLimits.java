@@ -45,7 +45,9 @@ final class NativeLimits {
             String text = String.valueOf(cause.getMessage());
             if (text.contains("KEY_USAGE_BIT_INCORRECT")
                     || text.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")
-                    || text.contains("SSLV3_ALERT_HANDSHAKE_FAILURE")) {
+                    || text.contains("SSLV3_ALERT_HANDSHAKE_FAILURE")
+                    // A Java client that cannot sign with any of the offered algorithms
+                    || text.contains("TLSV1_ALERT_INTERNAL_ERROR")) {
                 return true;
             }
         }

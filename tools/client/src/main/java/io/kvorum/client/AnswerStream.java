@@ -24,11 +24,11 @@ public final class AnswerStream<A> implements AutoCloseable {
     private final byte[] request;
     private final Deadline deadline;
     private final Parser<A> parser;
+    private final Attempts attempts;
     private volatile OpenStream current;
     private volatile boolean closed;
     private boolean responded;
     private int logins;
-    private int failures;
 
     AnswerStream(Calls calls, String method, byte[] request, Deadline deadline, Parser<A> parser) {
         this.calls = calls;
@@ -36,7 +36,8 @@ public final class AnswerStream<A> implements AutoCloseable {
         this.request = request;
         this.deadline = deadline;
         this.parser = parser;
-        current = calls.open(method, false, deadline, deadline);
+        attempts = calls.attempts();
+        current = calls.open(method, false, deadline, deadline, attempts);
         sendRequest();
     }
 
@@ -65,7 +66,7 @@ public final class AnswerStream<A> implements AutoCloseable {
                     throw failure;
                 }
                 current.stream().close();
-                current = calls.open(method, false, deadline, deadline);
+                current = calls.open(method, false, deadline, deadline, attempts);
                 if (closed) {
                     current.stream().close();
                 }
@@ -81,9 +82,8 @@ public final class AnswerStream<A> implements AutoCloseable {
         calls.avoid(current, failure);
         return !responded
                 && Remedy.of(failure).isRetry()
-                && (Remedy.of(failure) != Remedy.REFUSED || failures < calls.memberCount() - 1)
                 && (failure.retry() != Retry.UNKNOWN_OUTCOME || READ_ONLY.contains(method))
-                && calls.mayWait(failure, ++failures, deadline);
+                && attempts.retryAfter(current.member(), failure, deadline);
     }
 
     /** Cancels the call unless it has finished. */

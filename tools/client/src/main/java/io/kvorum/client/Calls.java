@@ -12,18 +12,12 @@ import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Makes calls, and retries them where that is safe. Immutable except for the state that all calls of a client share. Thread-safe. */
 final class Calls {
-    private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
-
     /** Limits the logins per call, so that tokens that expire as soon as they are issued cannot cause an endless loop. */
     static final int LOGINS_MAX = 3;
 
@@ -131,28 +125,19 @@ final class Calls {
     private <A> A call(
             String method, MessageLite request, ResponseReader<A> reader, Repeat repeat, Duration defaultTimeout) {
         Deadline deadline = Deadline.in(timeout == null ? defaultTimeout : timeout);
-        LateReads late = new LateReads();
-        try {
-            return attempts(method, request.toByteArray(), reader, repeat, deadline, late);
-        } catch (EtcdException failure) {
-            if (late.isEmpty() || Remedy.of(failure) == Remedy.FINAL) {
-                throw failure;
-            }
-            return answer(late.take(), deadline, reader);
-        } finally {
-            late.close();
+        try (LateReads late = new LateReads()) {
+            return callUntil(deadline, method, request.toByteArray(), reader, repeat, late);
         }
     }
 
-    private <A> A attempts(
-            String method, byte[] content, ResponseReader<A> reader, Repeat repeat, Deadline deadline, LateReads late) {
+    private <A> A callUntil(
+            Deadline deadline, String method, byte[] content, ResponseReader<A> reader, Repeat repeat, LateReads late) {
         String name = repeat != Repeat.WITH_ID ? "" : id != null ? id : settings.requestIds() ? ids.next() : "";
         EtcdException inDoubt = null;
-        Set<Member> refusing = Set.of();
+        Attempts attempts = attempts();
         int logins = 0;
-        int failures = 0;
         while (true) {
-            StreamSource source = source(Traffic.CALLS, deadline, failures);
+            StreamSource source = source(Traffic.CALLS, deadline, attempts);
             String token = "";
             try {
                 token = login.token(source, deadline);
@@ -186,23 +171,16 @@ final class Calls {
                 if (login.renewed(failure, token) && logins++ < LOGINS_MAX) {
                     continue;
                 }
-                Remedy remedy = Remedy.of(failure);
                 boolean unknown = failure.retry() == Retry.UNKNOWN_OUTCOME && repeat != Repeat.ALWAYS;
-                boolean timedOut = failure.status() == StatusCode.DEADLINE_EXCEEDED;
-                if (timedOut || remedy.isRetry()) {
+                boolean retryable = Attempts.isRetryable(failure, deadline);
+                if (retryable || failure.status() == StatusCode.DEADLINE_EXCEEDED) {
                     source.member().failed(failure);
                 }
-                if (remedy == Remedy.REFUSED) {
-                    refusing = new HashSet<>(refusing);
-                    refusing.add(source.member());
-                }
-                boolean retries = remedy.isRetry() && refusing.size() < memberCount() || timedOut && !deadline.passed();
-                if (!retries || unknown && name.isEmpty()) {
+                if (!retryable || unknown && name.isEmpty()) {
                     throw inDoubt == null ? failure : unknownOutcome(failure, inDoubt);
                 }
                 inDoubt = unknown ? failure : inDoubt;
-                failures++;
-                if (late.hasResponse() || !mayWait(failure, failures, deadline)) {
+                if (!attempts.retryAfter(source.member(), failure, deadline)) {
                     throw inDoubt != null ? inDoubt : isClosed() ? closedFailure() : failure;
                 }
             }
@@ -215,20 +193,21 @@ final class Calls {
         }
     }
 
-    /** The number of members to which a call can fail over. */
-    private int others() {
-        return only == null ? members.count() - 1 : 0;
-    }
-
+    /** The number of members that a call can use. */
     int memberCount() {
-        return others() + 1;
+        return only == null ? members.count() : 1;
     }
 
-    private StreamSource source(Traffic traffic, Deadline deadline, int failures) {
+    Attempts attempts() {
+        return new Attempts(this, settings.persistent());
+    }
+
+    private StreamSource source(Traffic traffic, Deadline deadline, Attempts attempts) {
         members.start();
         long since = System.nanoTime();
-        Member member = only == null ? members.choice().choose(traffic, since, deadline, !settings.persistent()) : only;
-        return new StreamSource(member, member.pool(traffic), since, deadline, deadline.share(others() - failures));
+        Member member = only == null ? members.choice().choose(traffic, since, deadline, attempts) : only;
+        Deadline share = deadline.share(attempts.untriedBesides(member));
+        return new StreamSource(member, member.poolToUse(traffic), since, deadline, share);
     }
 
     private static Map<String, String> metadata(String token, String name) {
@@ -252,44 +231,34 @@ final class Calls {
                 : new EtcdException(last.status(), last.text(), Retry.UNKNOWN_OUTCOME, inDoubt);
     }
 
-    /** Returns whether to retry. Each member is tried once without delay; after each such round, this backs off within the deadline. */
-    boolean mayWait(EtcdException failure, int failures, Deadline deadline) {
-        int members = memberCount();
-        if (failures % members != 0) {
-            return !deadline.passed();
-        }
-        // A leader election does not mean that the endpoint is unavailable.
-        boolean retries = settings.persistent() || failure.is(ErrorCode.LEADER_CHANGED);
-        // A TLS failure is not retried, because certificates do not change within seconds.
-        if (!retries || failure.getCause() instanceof SSLException) {
-            return false;
-        }
-        long pause = FIRST_PAUSE << Math.min(4, failures / members - 1);
-        return deadline.left() > pause && pause(pause);
-    }
-
     /**
      * Starts a streaming call on the first reachable member.
      *
      * @param requireLeader whether the member ends the call when it loses its leader
      * @param connectDeadline the deadline for finding a member; the client's default timeout also applies
      * @param callDeadline the deadline of the whole call, which the member enforces
+     * @param attempts includes earlier streams that failed before their first response
      */
-    OpenStream open(String method, boolean requireLeader, Deadline connectDeadline, Deadline callDeadline) {
-        return open(Traffic.CALLS, method, requireLeader, connectDeadline, callDeadline);
+    OpenStream open(
+            String method, boolean requireLeader, Deadline connectDeadline, Deadline callDeadline, Attempts attempts) {
+        return open(Traffic.CALLS, method, requireLeader, connectDeadline, callDeadline, attempts);
     }
 
     /** Starts a stream of lease renewals. */
     OpenStream openRenewals(Deadline deadline) {
-        return open(Traffic.RENEWALS, "etcdserverpb.Lease/LeaseKeepAlive", true, deadline, deadline);
+        return open(Traffic.RENEWALS, "etcdserverpb.Lease/LeaseKeepAlive", true, deadline, deadline, attempts());
     }
 
     private OpenStream open(
-            Traffic traffic, String method, boolean requireLeader, Deadline connectDeadline, Deadline callDeadline) {
+            Traffic traffic,
+            String method,
+            boolean requireLeader,
+            Deadline connectDeadline,
+            Deadline callDeadline,
+            Attempts attempts) {
         Deadline limit = connectDeadline.orIn(settings.timeout());
-        int failures = 0;
         while (true) {
-            StreamSource source = source(traffic, limit, failures);
+            StreamSource source = source(traffic, limit, attempts);
             Member member = source.member();
             try {
                 String token = login.token(source, limit);
@@ -303,7 +272,7 @@ final class Calls {
                     member.failed(failure);
                 }
                 member.warnIfUnreachable();
-                if (!Remedy.of(failure).isRetry() || !mayWait(failure, ++failures, limit)) {
+                if (!Attempts.isRetryable(failure, limit) || !attempts.retryAfter(member, failure, limit)) {
                     throw isClosed() ? closedFailure() : failure;
                 }
             }

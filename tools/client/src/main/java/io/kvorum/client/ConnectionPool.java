@@ -83,7 +83,7 @@ final class ConnectionPool {
         if (connector == null && closeReason == null) {
             connector = new Connector(lastFailure == null ? 0 : RECONNECT_PAUSE);
             connector.start();
-            for (Thread earlier : connectors) {
+            for (Thread earlier : List.copyOf(connectors)) {
                 if (!earlier.isAlive()) {
                     connectors.remove(earlier);
                 }
@@ -111,8 +111,13 @@ final class ConnectionPool {
         }
     }
 
-    /** Null if a connection already has room. */
-    private @Nullable Http2Connection awaitConnection(Deadline deadline, long since) {
+    /**
+     * Returns a new connection, or null if one already has room.
+     *
+     * @throws EtcdException if the member is unreachable
+     */
+    @Nullable
+    Http2Connection awaitConnection(Deadline deadline, long since) {
         Connector attempt;
         synchronized (this) {
             if (closeReason != null) {
@@ -188,7 +193,7 @@ final class ConnectionPool {
     }
 
     private synchronized void adopt(Http2Connection made) {
-        for (Http2Connection earlier : connections) {
+        for (Http2Connection earlier : List.copyOf(connections)) {
             if (earlier.takeTooManyPings()) {
                 pingInterval = pingInterval.multipliedBy(2);
             }

@@ -3,6 +3,7 @@ package io.kvorum.client;
 import io.kvorum.client.http2.Http2Stream;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The late attempts of a read or login. They stay open while it is tried on other members, because they can still succeed. */
 final class LateReads implements AutoCloseable {
@@ -28,23 +29,15 @@ final class LateReads implements AutoCloseable {
         return streams.isEmpty();
     }
 
-    /** Whether the response to one of them has begun to arrive. */
-    boolean hasResponse() {
-        for (Http2Stream stream : streams) {
-            if (stream.hasData()) {
-                return true;
+    /** Removes an attempt whose response has begun to arrive. The caller closes it. */
+    @Nullable
+    Http2Stream takeResponding() {
+        for (int i = 0; i < streams.size(); i++) {
+            if (streams.get(i).hasData()) {
+                return streams.remove(i);
             }
         }
-        return false;
-    }
-
-    /** Removes an attempt that has a response, or else the oldest. The caller closes it. */
-    Http2Stream take() {
-        int best = streams.size() - 1;
-        while (best > 0 && !streams.get(best).hasData()) {
-            best--;
-        }
-        return streams.remove(best);
+        return null;
     }
 
     @Override

@@ -46,6 +46,7 @@ final class Login {
         if (present != null) {
             return present;
         }
+        member.connect(); // other calls must not wait for this member behind the lock
         deadline.lock(fetching);
         try {
             present = token.get();
@@ -82,6 +83,9 @@ final class Login {
             lateLogins.close();
             return received;
         } catch (EtcdException refusal) {
+            if (!Attempts.isRetryable(refusal, deadline)) {
+                lateLogins.close();
+            }
             if (refusal.is(ErrorCode.AUTH_NOT_ENABLED)) {
                 return "";
             }

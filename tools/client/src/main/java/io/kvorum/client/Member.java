@@ -52,11 +52,11 @@ final class Member {
     /** Null unless the last call, connection attempt or probe has failed. */
     private volatile @Nullable State trouble;
 
-    private volatile long failedAt;
     private volatile boolean probing;
     private volatile long probedAt;
 
     // Guarded by this
+    private long failedAt;
     private long pause;
     private boolean wasConnected;
     private int connectFailures;
@@ -75,8 +75,18 @@ final class Member {
         return endpoint;
     }
 
+    /** The pool that has a connection for this traffic, or else the one that should get it. */
     ConnectionPool pool(Traffic traffic) {
-        return traffic == Traffic.CALLS ? calls : renewals;
+        return traffic == Traffic.RENEWALS && (renewals.isConnected() || !calls.isConnected()) ? renewals : calls;
+    }
+
+    /** A renewal does not wait for its own connection while the member has another. */
+    ConnectionPool poolToUse(Traffic traffic) {
+        ConnectionPool pool = pool(traffic);
+        if (traffic == Traffic.RENEWALS && pool != renewals) {
+            renewals.connectSoon();
+        }
+        return pool;
     }
 
     List<ConnectionPool> pools() {
@@ -94,9 +104,8 @@ final class Member {
         return pool(traffic).isConnected() ? State.READY : State.UNCONNECTED;
     }
 
-    /** The {@link System#nanoTime} of the last failure; valid only while the member is unfit or down. */
-    long failedAt() {
-        return failedAt;
+    boolean isProbing() {
+        return probing;
     }
 
     void served() {
@@ -110,6 +119,9 @@ final class Member {
         Remedy remedy = Remedy.of(failure);
         boolean cannotServe = remedy == Remedy.OTHER_MEMBER && failure.code().isPresent();
         markAs(cannotServe || remedy == Remedy.REFUSED || remedy == Remedy.WAIT ? State.UNFIT : State.DOWN);
+        if (failure.is(ErrorCode.NO_SPACE) || failure.is(ErrorCode.CORRUPT)) {
+            postponeProbe(); // it would succeed despite the alarm
+        }
         if (cannotServe || failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)) {
             calls.replaceConnections();
             renewals.replaceConnections();
@@ -126,6 +138,10 @@ final class Member {
         }
         failedAt = now;
         trouble = state;
+    }
+
+    private synchronized void postponeProbe() {
+        pause = LONGEST_PAUSE;
     }
 
     void connected() {
@@ -157,7 +173,7 @@ final class Member {
         return System.nanoTime() - failedAt >= pause;
     }
 
-    /** Starts a probe, unless one is running. */
+    /** Starts a probe, unless one is running or the client is closed. */
     void probe() {
         synchronized (this) {
             if (probing) {
@@ -166,7 +182,11 @@ final class Member {
             probedAt = System.nanoTime();
             probing = true;
         }
-        members.start("etcd-client probe", this::runProbe);
+        try {
+            members.start("etcd-client probe", this::runProbe);
+        } catch (EtcdException closed) {
+            probing = false; // the caller reports its own outcome, which may be unknown
+        }
     }
 
     /** The health service needs no login, and a learner or a member without a leader rejects it like any other call. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the member for each attempt. No attempt waits for a connection or goes to a doubtful member while another is ready. Thread-safe. */
 final class MemberChoice {
-    /** If no member is ready, a connection to one more is started at this interval. */
+    /** If no member is ready, a connection to one more is started at this interval. Also limits the wait for probes. */
     private static final Duration STAGGER = Duration.ofMillis(250);
 
     private final Members members;
@@ -30,90 +30,145 @@ final class MemberChoice {
         return at(next.get());
     }
 
-    /**
-     * @param since the {@link System#nanoTime} at which the attempt began
-     * @param everyMember whether consecutive attempts must reach every member, even one that is down while others only have no leader
-     */
-    Member choose(Traffic traffic, long since, Deadline deadline, boolean everyMember) {
+    /** @param since the {@link System#nanoTime} at which the attempt began */
+    Member choose(Traffic traffic, long since, Deadline deadline, Attempts attempts) {
         if (all.size() == 1) {
             return all.get(0);
         }
         boolean rotates = balanced && traffic == Traffic.CALLS;
         int start = rotates ? next.getAndIncrement() : next.get();
-        for (Member member : all) {
+        List<Member> allowed = new ArrayList<>(all.size());
+        List<Member> untried = new ArrayList<>(all.size());
+        for (int i = 0; i < all.size(); i++) {
+            Member member = at(start + i);
             member.probeIfDue();
+            if (attempts.allows(member)) {
+                allowed.add(member);
+            }
+            if (attempts.isUntried(member)) {
+                untried.add(member);
+            }
         }
-        int ready = find(start, traffic, State.READY);
-        if (ready >= 0 && rotates && at(start).state(traffic) == State.UNCONNECTED) {
+        // A member can pass its probe and still fail this call, so the others come first.
+        Member chosen = new Choice(members, untried, traffic, since, deadline).readySoon();
+        if (chosen == null) {
+            chosen = new Choice(members, allowed, traffic, since, deadline).awaitBest();
+        } else if (rotates && at(start).state(traffic) == State.UNCONNECTED) {
             at(start).pool(traffic).connectSoon();
         }
-        Member chosen = ready >= 0 ? all.get(ready) : awaitConnection(start, traffic, since, deadline);
-        chosen = chosen == null ? leastBad(traffic, everyMember) : chosen;
         if (!balanced) {
             next.set(all.indexOf(chosen));
         }
         return chosen;
     }
 
-    /** Returns the first member that becomes ready, or whose connection attempt fails; null if all are unfit or down. */
-    private @Nullable Member awaitConnection(int start, Traffic traffic, long since, Deadline deadline) {
-        List<Member> started = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            Member candidate = at(start + i);
-            if (candidate.state(traffic) == State.UNCONNECTED) {
-                started.add(candidate);
-                candidate.pool(traffic).connectSoon();
-                Member settled = awaitOutcome(started, traffic, since, deadline.orIn(STAGGER));
-                if (settled != null) {
-                    return settled;
-                }
-            }
-        }
-        if (started.isEmpty()) {
-            return null;
-        }
-        Member settled = awaitOutcome(started, traffic, since, deadline.orIn(members.connectLimit()));
-        return settled == null ? started.get(0) : settled;
-    }
-
-    private @Nullable Member awaitOutcome(List<Member> started, Traffic traffic, long since, Deadline deadline) {
-        while (true) {
-            long seen = members.changes();
-            int ready = find(0, traffic, State.READY);
-            if (ready >= 0) {
-                return all.get(ready);
-            }
-            for (Member member : started) {
-                if (member.pool(traffic).hasFailedSince(since)) {
+    /** @param candidates in order of preference */
+    private record Choice(Members members, List<Member> candidates, Traffic traffic, long since, Deadline deadline) {
+        private @Nullable Member ready() {
+            for (Member member : candidates) {
+                if (member.state(traffic) == State.READY) {
                     return member;
                 }
             }
-            if (!members.awaitChange(seen, deadline)) {
-                return null;
-            }
+            return null;
         }
-    }
 
-    /** The member whose failure is oldest. */
-    private Member leastBad(Traffic traffic, boolean everyMember) {
-        Member best = all.get(0);
-        for (Member member : all) {
-            int order = everyMember ? 0 : member.state(traffic).compareTo(best.state(traffic));
-            if (order < 0 || order == 0 && member.failedAt() - best.failedAt() < 0) {
-                best = member;
+        /** A member that is ready, or else the first whose new connection attempt ends in time. */
+        @Nullable
+        Member readySoon() {
+            Member chosen = ready();
+            List<Member> started = new ArrayList<>();
+            for (int i = 0; chosen == null && i < candidates.size(); i++) {
+                Member candidate = candidates.get(i);
+                if (candidate.state(traffic) == State.UNCONNECTED) {
+                    started.add(candidate);
+                    candidate.pool(traffic).connectSoon();
+                    chosen = awaitConnection(started, STAGGER);
+                }
             }
+            return chosen == null ? ready() : chosen;
         }
-        return best;
-    }
 
-    /** The position of the first member in this state, searching from {@code start}; -1 if there is none. */
-    private int find(int start, Traffic traffic, State state) {
-        for (int i = 0; i < all.size(); i++) {
-            if (at(start + i).state(traffic) == state) {
-                return Math.floorMod(start + i, all.size());
+        /** Waits for the connection attempts that are running, or else connects to the least bad member. */
+        Member awaitBest() {
+            probeFailed();
+            List<Member> started = new ArrayList<>();
+            for (Member candidate : candidates) {
+                if (candidate.state(traffic) == State.UNCONNECTED) {
+                    started.add(candidate);
+                }
+            }
+            if (started.isEmpty()) {
+                started.add(leastBad());
+            }
+            for (Member member : started) {
+                member.pool(traffic).connectSoon();
+            }
+            Member settled = awaitConnection(started, members.connectLimit());
+            return settled == null ? started.get(0) : settled;
+        }
+
+        /** Returns a member that is ready, or one of these whose connection attempt has ended; null at the limit. */
+        private @Nullable Member awaitConnection(List<Member> started, Duration limit) {
+            Deadline end = deadline.orIn(limit);
+            while (true) {
+                long seen = members.changes();
+                Member ready = ready();
+                if (ready != null) {
+                    return ready;
+                }
+                for (Member member : started) {
+                    ConnectionPool pool = member.pool(traffic);
+                    if (pool.isConnected() || pool.hasFailedSince(since)) {
+                        return member;
+                    }
+                }
+                if (!members.awaitChange(seen, end.orIn(STAGGER))) {
+                    if (end.passed() || members.isClosed()) {
+                        return null;
+                    }
+                    probeFailed();
+                }
             }
         }
-        return -1;
+
+        /** A member that has failed, perhaps only once, may be ready sooner than any other. */
+        private void probeFailed() {
+            for (Member member : candidates) {
+                if (member.state(traffic).compareTo(State.UNFIT) >= 0) {
+                    member.probe();
+                }
+            }
+        }
+
+        /** Waits briefly for the probes. */
+        private Member leastBad() {
+            Deadline end = deadline.share(1).orIn(STAGGER);
+            long seen;
+            do {
+                seen = members.changes();
+            } while (ready() == null && isProbing() && members.awaitChange(seen, end));
+            Member best = candidates.get(0);
+            for (Member member : candidates) {
+                best = rank(member) < rank(best) ? member : best;
+            }
+            return best;
+        }
+
+        private boolean isProbing() {
+            for (Member member : candidates) {
+                if (member.isProbing()) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** A member that refuses connections costs a call less time than a silent one. */
+        private int rank(Member member) {
+            State state = member.state(traffic);
+            return state == State.DOWN && member.isProbing() ? State.values().length : state.compareTo(State.READY);
+        }
     }
 
     private Member at(int position) {

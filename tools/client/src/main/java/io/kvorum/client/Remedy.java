@@ -35,10 +35,14 @@ enum Remedy {
         return switch (failure.status()) {
             case UNAVAILABLE -> failure.retry() == Retry.SAFE ? OTHER_MEMBER : UNKNOWN_OUTCOME;
             case DEADLINE_EXCEEDED -> ABANDONED;
-            case RESOURCE_EXHAUSTED -> failure.text().contains("message larger than max") ? FINAL : REFUSED;
+            case RESOURCE_EXHAUSTED -> isTooLarge(failure.text()) ? FINAL : REFUSED;
             case INVALID_ARGUMENT, OUT_OF_RANGE, NOT_FOUND -> FINAL;
             default -> OPERATOR;
         };
+    }
+
+    private static boolean isTooLarge(String text) {
+        return text.contains("message larger than max") || text.contains("bytes per response");
     }
 
     /** Has no default, so that a new code without a row does not compile. */

@@ -20,6 +20,10 @@ record StreamSource(Member member, ConnectionPool pool, long since, Deadline con
     private static final long PROBE_INTERVAL_MAX = 500_000_000;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
+    void connect() {
+        var unused = pool.awaitConnection(connectDeadline, since);
+    }
+
     Http2Stream open(String method, Map<String, String> metadata, Deadline callDeadline) {
         return pool.open(method, metadata, callDeadline, connectDeadline, since);
     }
@@ -51,8 +55,9 @@ record StreamSource(Member member, ConnectionPool pool, long since, Deadline con
         Duration wait = late == null || late.isEmpty() ? interval : POLL_INTERVAL;
         Deadline nextProbe = Deadline.in(interval);
         while (!stream.awaitResponse(deadline.orIn(wait)) && !deadline.passed()) {
-            if (late != null && late.hasResponse()) {
-                return late.take();
+            Http2Stream earlier = late == null ? null : late.takeResponding();
+            if (earlier != null) {
+                return earlier;
             }
             if (late != null && share.passed()) {
                 late.add(stream);

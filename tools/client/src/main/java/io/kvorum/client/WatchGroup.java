@@ -40,12 +40,14 @@ public final class WatchGroup implements AutoCloseable {
 
     private final AtomicInteger reconnects = new AtomicInteger();
 
-    private int initialFailures;
+    private Attempts attempts;
+    private String lastRefusal = "";
     private int initialLogins;
     private long pause = FIRST_PAUSE;
 
     WatchGroup(Calls calls) {
         this.calls = calls;
+        attempts = calls.attempts();
     }
 
     /**
@@ -96,7 +98,7 @@ public final class WatchGroup implements AutoCloseable {
         if (closed) {
             throw EtcdException.answered(StatusCode.CANCELED, ErrorCode.CONTEXT_CANCELED.text());
         }
-        OpenStream open = calls.open("etcdserverpb.Watch/Watch", true, deadline, Deadline.NEVER);
+        OpenStream open = calls.open("etcdserverpb.Watch/Watch", true, deadline, Deadline.NEVER, attempts);
         current = open;
         if (closed) {
             open.stream().close();
@@ -158,18 +160,22 @@ public final class WatchGroup implements AutoCloseable {
             reconnects.incrementAndGet();
         }
         if (established) {
+            warnIfRefused(failure);
+            attempts = calls.attempts();
             backOff();
         } else if (loginExpired) {
             if (initialLogins++ >= Calls.LOGINS_MAX) {
                 throw failure;
             }
-        } else {
-            // If no stream could be opened, every member has been tried.
-            initialFailures += failed == null ? calls.memberCount() - initialFailures % calls.memberCount() : 1;
-            boolean refusedByAll = Remedy.of(failure) == Remedy.REFUSED && initialFailures >= calls.memberCount();
-            if (refusedByAll || !calls.mayWait(failure, initialFailures, connectLimit)) {
-                throw failure;
-            }
+        } else if (failed == null || !attempts.retryAfter(failed.member(), failure, connectLimit)) {
+            throw failure;
+        }
+    }
+
+    private void warnIfRefused(EtcdException failure) {
+        if (Remedy.of(failure) == Remedy.REFUSED && !failure.text().equals(lastRefusal)) {
+            lastRefusal = failure.text();
+            calls.warn("a member has refused a watch: " + lastRefusal + "; still trying");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Empty;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.etcdserverpb.AuthenticateResponse;
 import io.kvorum.api.etcdserverpb.PutResponse;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
@@ -98,6 +99,73 @@ final class EndpointStatesTest {
         healthy.on("Put", failing(ErrorCode.NOT_SUPPORTED_FOR_LEARNER));
         try (EtcdClient client = to(troubled.endpoint(), healthy.endpoint()).build()) {
             assertThatThrownBy(() -> client.put("key", "value")).hasMessage(ErrorCode.NOT_SUPPORTED_FOR_LEARNER.text());
+        }
+    }
+
+    @Test
+    void aLearnerDoesNotEndTheWaitForAnElection() {
+        List.of("Check", "Range", "Watch")
+                .forEach(method -> troubled.on(method, failing(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)));
+        for (String method : List.of("Range", "Watch")) {
+            healthy.on(method, call -> {
+                if (healthy.count(method) == 4) {
+                    serving(healthy);
+                }
+                failing(ErrorCode.LEADER_CHANGED).answer(call);
+            });
+            try (EtcdClient client = to(healthy.endpoint(), troubled.endpoint())
+                    .persistent(false)
+                    .build()) {
+                if (method.equals("Range")) {
+                    client.get("key");
+                } else {
+                    client.watch(WatchCreateRequest.getDefaultInstance()).close();
+                }
+            }
+            assertThat(healthy.count(method)).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void aResponseThatIsTooLargeIsNotRequestedElsewhere() {
+        troubled.on("Range", call -> call.fail(8, "the response exceeds the limit of 1 bytes per response"));
+        try (EtcdClient client = to(troubled.endpoint(), healthy.endpoint()).build()) {
+            assertThatThrownBy(() -> client.get("key")).hasMessageContaining("exceeds the limit");
+        }
+    }
+
+    /** An attempt's share of the timeout is one second. Only the first login gets a response, once the second has begun. */
+    @Test
+    void moreEndpointsDoNotCutASlowLoginShort() {
+        List<FakeMember.Call> logins = new CopyOnWriteArrayList<>();
+        healthy.on("Authenticate", call -> {
+            logins.add(call);
+            if (logins.size() == 2) {
+                logins.get(0)
+                        .complete(AuthenticateResponse.newBuilder()
+                                .setToken("token")
+                                .build());
+            }
+        });
+        try (EtcdClient client = to(Collections.nCopies(50, healthy.endpoint()).toArray(String[]::new))
+                .timeout(Duration.ofSeconds(50))
+                .user("alice", "wonder")
+                .build()) {
+            client.watch(WatchCreateRequest.getDefaultInstance()).close();
+        }
+        assertThat(healthy.count("Watch")).isEqualTo(1);
+    }
+
+    @Test
+    void oneFailureOfTheOnlyHealthyMemberDoesNotSendCallsToASilentOne() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                EtcdClient client = to("127.0.0.1:" + silent.getLocalPort(), healthy.endpoint())
+                        .build()) {
+            healthy.on("Range", call -> {
+                serving(healthy);
+                call.cut();
+            });
+            assertThat(client.get("key")).isEmpty();
         }
     }
 

@@ -109,6 +109,9 @@ public final class Http2Stream implements AutoCloseable {
 
     /** The caller must hold the table's lock. */
     void headers(Map<String, String> headers) {
+        if (ended) {
+            return;
+        }
         if (initialHeaders == null) {
             if (CallStatus.isInformational(headers)) {
                 return;

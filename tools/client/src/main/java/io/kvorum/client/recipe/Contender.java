@@ -107,8 +107,13 @@ final class Contender {
             leaveInBackground();
             return deadline.passed() ? new TimedOut() : retry();
         } catch (EtcdException failure) {
-            if (!(admitted ? client.isRepairable(failure) : client.isTransient(failure)) || deadline.passed()) {
+            boolean needsRepair = !client.isTransient(failure);
+            boolean mayAwaitRepair = admitted && callersLease == null && client.isRepairable(failure);
+            if (needsRepair && !mayAwaitRepair || deadline.passed()) {
                 throw failure;
+            }
+            if (needsRepair) {
+                leaveInBackground(); // it could reach the head of the queue without noticing
             }
             RecipeLog.waiting(client, failure);
             return retry();

@@ -65,7 +65,7 @@ final class OwnershipMonitor {
             OptionalLong revision = ticket.confirm();
             revision.ifPresentOrElse(this::watchKey, this::lose);
         } catch (EtcdException failure) {
-            if (client.isRepairable(failure)) {
+            if (client.isTransient(failure)) {
                 after(Retries.LONGEST_DELAY_NANOS, () -> background.scheduler().request(this::readKey));
             } else {
                 lose();

@@ -1,0 +1,81 @@
+package io.kvorum.client;
+
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.StatusCode;
+import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.http2.Deadline;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+
+/**
+ * The failed attempts of one call, or of opening one stream. A round has as many attempts as there are members, without pauses. Another
+ * round follows if the call would have been retried at any one of those members alone.
+ */
+final class Attempts {
+    private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final Calls calls;
+    private final boolean persistent;
+    private final Set<Member> refusing = new HashSet<>();
+    private final Set<Member> triedInRound = new HashSet<>();
+    private int failures;
+    private boolean worthAnotherRound;
+
+    Attempts(Calls calls, boolean persistent) {
+        this.calls = calls;
+        this.persistent = persistent;
+    }
+
+    /** Whether the next attempt may use this member. That is true of at least one. */
+    boolean allows(Member member) {
+        return persistent ? !refusing.contains(member) : isUntried(member);
+    }
+
+    boolean isUntried(Member member) {
+        return !refusing.contains(member) && !triedInRound.contains(member);
+    }
+
+    /** The number of other members that this round can still try. */
+    int untriedBesides(Member member) {
+        return calls.memberCount() - refusing.size() - triedInRound.size() - (isUntried(member) ? 1 : 0);
+    }
+
+    /** A timeout before the deadline means that the attempt is late, and still running. */
+    static boolean isRetryable(EtcdException failure, Deadline deadline) {
+        return Remedy.of(failure).isRetry() || failure.status() == StatusCode.DEADLINE_EXCEEDED && !deadline.passed();
+    }
+
+    /** Records a failure that is retryable, and returns whether to try again. Backs off at the end of a round. */
+    boolean retryAfter(Member member, EtcdException failure, Deadline deadline) {
+        int members = calls.memberCount();
+        failures++;
+        if (Remedy.of(failure) == Remedy.REFUSED) {
+            refusing.add(member);
+            triedInRound.remove(member);
+        } else {
+            triedInRound.add(member);
+            worthAnotherRound |= isWorthWaiting(failure);
+        }
+        if (refusing.size() >= members || deadline.passed()) {
+            return false;
+        }
+        if (failures % members != 0 && triedInRound.size() + refusing.size() < members) {
+            return true;
+        }
+        boolean again = worthAnotherRound;
+        worthAnotherRound = false;
+        triedInRound.clear();
+        failures += Math.floorMod(-failures, members);
+        long pause = FIRST_PAUSE << Math.min(4, failures / members - 1);
+        return again && deadline.left() > pause && calls.pause(pause);
+    }
+
+    /** An election does not mean that the endpoint is unavailable, and certificates do not change within seconds. */
+    private boolean isWorthWaiting(EtcdException failure) {
+        return failure.is(ErrorCode.LEADER_CHANGED)
+                || failure.status() == StatusCode.DEADLINE_EXCEEDED
+                || persistent && !(failure.getCause() instanceof SSLException);
+    }
+}

@@ -41,6 +41,11 @@ public interface NodeHealth {
         return Optional.empty();
     }
 
+    /** Whether this member sends its clients to others, because it applies no entries although they do. */
+    default boolean isLagging() {
+        return false;
+    }
+
     /** Why this member makes no progress in syncing its log, applying entries or flushing its storage; empty if it does. */
     default Optional<String> stall() {
         return Optional.empty();

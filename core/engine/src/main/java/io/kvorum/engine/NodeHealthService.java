@@ -91,7 +91,12 @@ final class NodeHealthService implements NodeHealth {
                                 .find(id)
                                 .map(member -> " at " + member.getPeerURLsList())
                                 .orElse("")
-                        + "; members must be able to connect to each other in both directions");
+                        + "; check that URL and the network");
+    }
+
+    @Override
+    public boolean isLagging() {
+        return progress.condition().lagging();
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Message;
 import io.kvorum.api.Kv;
 import io.kvorum.api.Lease;
+import io.kvorum.api.Lock;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.ErrorCode;
@@ -16,6 +17,8 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.rpc.EtcdRpcs;
 import io.kvorum.api.rpc.Rpc;
+import io.kvorum.api.v3lockpb.LockRequest;
+import io.kvorum.api.v3lockpb.LockResponse;
 import io.kvorum.spi.MemberId;
 import java.time.Duration;
 import java.util.List;
@@ -118,6 +121,27 @@ final class RulesOfAllRpcsTest {
         world.node(2).consensus().deliver();
         world.run(Duration.ofMillis(500));
         assertThat(world.call(kv::put, PUT).header().revision()).isEqualTo(4);
+    }
+
+    @Test
+    void r366_aWaiterThatALaggingMemberSendsAwayLeavesTheQueue() {
+        LockRequest.Builder lock = LockRequest.newBuilder().setName(EngineWorld.bytes("lock"));
+        world.call(world.node(1).service(Lock.class)::lock, lock.build());
+        StreamAnswers<LockResponse> waiter = new StreamAnswers<>();
+        world.node(2)
+                .service(Lock.class)
+                .lock(REQUIRES_LEADER, lock.setLease(1).build(), Reply.of(won -> waiter.complete(), waiter::fail));
+        world.run(Duration.ofMillis(100));
+
+        letMemberTwoLag();
+
+        assertThat(waiter.failure).hasMessage(ErrorCode.MEMBER_LAGGING.text());
+        RangeRequest place =
+                RangeRequest.newBuilder().setKey(EngineWorld.bytes("lock/1")).build();
+        assertThat(world.call(world.node(1).service(Kv.class)::range, place)
+                        .toMessage()
+                        .getKvsList())
+                .isEmpty();
     }
 
     @ParameterizedTest

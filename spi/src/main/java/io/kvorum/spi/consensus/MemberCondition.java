@@ -8,7 +8,7 @@ import java.util.List;
  * What the server has concluded from the progress of this member and its peers. It can be outdated or wrong, so safety must not depend on
  * it.
  *
- * @param logStalled whether the log has space, but has completed no sync for an election timeout; see {@link LogProgress}
+ * @param logStalled whether the log has completed no sync for an election timeout, and for at least one second; see {@link LogProgress}
  * @param successors the other voters that are able to lead, best first: they are connected, are not stalled, and have space for their
  *     logs. The algorithm must still check that a successor's log is complete
  */

@@ -28,13 +28,15 @@ final class HealthService {
         this.node = node;
     }
 
-    /** As for every other RPC (R284, R187). A stalled member counts as having no leader, so that clients can probe with this service. */
+    /** As for every other RPC (R284, R187). For clients that probe, a stalled or lagging member counts as having no leader. */
     private Optional<ErrorCode> refusal(RequestContext context) {
         if (node.filter(NodeHealth::isLearner).isPresent()) {
             return Optional.of(ErrorCode.NOT_SUPPORTED_FOR_LEARNER);
         }
         return node.filter(health -> context.requireLeader()
-                        && (!health.hasLeader() || health.stall().isPresent()))
+                        && (!health.hasLeader()
+                                || health.isLagging()
+                                || health.stall().isPresent()))
                 .map(health -> ErrorCode.NO_LEADER);
     }
 

@@ -28,7 +28,7 @@ public final class Pending<Q extends MessageLite, A> {
     private final long deadlineNanoseconds;
 
     /** Present while no leader has accepted the command: the error if that lasts until the deadline. */
-    private volatile Optional<ErrorCode> parked = Optional.empty();
+    private Optional<ErrorCode> parked = Optional.empty();
 
     /** Whether the command came back in the log. */
     private volatile boolean executed;
@@ -107,12 +107,15 @@ public final class Pending<Q extends MessageLite, A> {
         attempt = next;
     }
 
-    Optional<ErrorCode> parked() {
-        return parked;
+    /** Only the caller that gets the error may propose the command again, or report that it was not applied. */
+    synchronized Optional<ErrorCode> unpark() {
+        Optional<ErrorCode> error = parked;
+        parked = Optional.empty();
+        return error;
     }
 
-    void setParked(Optional<ErrorCode> nowParked) {
-        parked = nowParked;
+    synchronized void park(ErrorCode timeoutError) {
+        parked = Optional.of(timeoutError);
     }
 
     void setExecuted() {

@@ -161,7 +161,8 @@ public final class Proposals implements Component {
                     Retry.NEVER));
             return;
         }
-        if (condition.get().lagging()) {
+        // A waiter that fails here must still delete its key, or it would block the queue (R366).
+        if (condition.get().lagging() && !(request instanceof TxnRequest txn && WriteCost.of(txn) == 0)) {
             reply.fail(ErrorCode.MEMBER_LAGGING.exception());
             return;
         }
@@ -375,7 +376,7 @@ public final class Proposals implements Component {
     private void park(long id, ErrorCode timeoutError) {
         Pending<?, ?> pending = table.peek(id);
         if (pending != null) {
-            pending.setParked(Optional.of(timeoutError));
+            pending.park(timeoutError);
             parked.add(id);
         }
     }
@@ -385,8 +386,7 @@ public final class Proposals implements Component {
         for (int left = parked.size(); left > 0; left--) {
             Long next = parked.poll();
             Pending<?, ?> pending = next == null ? null : table.peek(next);
-            if (pending != null) {
-                pending.setParked(Optional.empty());
+            if (pending != null && pending.unpark().isPresent()) {
                 hand(pending);
             }
         }
@@ -416,7 +416,7 @@ public final class Proposals implements Component {
         Outcomes outcomes = new Outcomes();
         for (Pending<?, ?> late = table.takeExpired(now); late != null; late = table.takeExpired(now)) {
             failed.increment();
-            ErrorCode code = late.parked().orElse(timeoutReason.apply(late.begunNanoseconds()));
+            ErrorCode code = late.unpark().orElse(timeoutReason.apply(late.begunNanoseconds()));
             late.refuse(new KvorumException(code));
             outcomes.add(late);
         }

@@ -18,6 +18,7 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import io.kvorum.state.cluster.ClusterState;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -67,6 +68,7 @@ public final class ProgressMonitor implements Component {
     private long ticks;
     private long slowUntil;
     private long nextTransfer;
+    private int transferPause = STALLED_TICKS;
     private long leaderlessTicks;
     private long spacelessTicks;
     private MemberCondition reportedToConsensus = MemberCondition.UNKNOWN;
@@ -102,7 +104,8 @@ public final class ProgressMonitor implements Component {
                         PERIOD_MILLISECONDS_MIN,
                         config.timing().electionTimeout().toMillis())
                 / PERIOD_TICKS);
-        this.leaderlessTicksMax = config.timing().twoElectionTimeouts().toMillis() / interval.toMillis() + 1;
+        this.leaderlessTicksMax =
+                (config.timing().twoElectionTimeouts().toMillis() + interval.toMillis() - 1) / interval.toMillis() + 1;
         this.probe = applyLane.signal(probes::finish);
         PeerChannel channel = transport.channel(PeerReports.CHANNEL);
         this.peers = new PeerReports(self, cluster, channel);
@@ -186,7 +189,9 @@ public final class ProgressMonitor implements Component {
         publish(assess(own, log, ranking));
         reportToConsensus(consensus, log);
         reportToPeers(consensus, own);
-        if (status.role() == ConsensusStatus.Role.LEADER && ticks >= nextTransfer) {
+        if (status.role() != ConsensusStatus.Role.LEADER) {
+            transferPause = STALLED_TICKS;
+        } else if (ticks >= nextTransfer) {
             handOverIfNeeded(consensus);
         }
         memory.update(peers);
@@ -223,7 +228,10 @@ public final class ProgressMonitor implements Component {
     }
 
     private Condition assess(MemberProgress own, LogProgress log, List<Condition.Peer> ranking) {
-        Fitness bestPeer = ranking.isEmpty() ? Fitness.UNFIT : ranking.get(0).fitness();
+        Fitness bestPeer = ranking.stream()
+                .map(Condition.Peer::fitness)
+                .min(Comparator.naturalOrder())
+                .orElse(Fitness.UNFIT);
         // Without the log's progress, the leader's monitor cannot know that it should hand over.
         boolean handsOver = !ranking.isEmpty() && !log.equals(LogProgress.IDLE);
         boolean couldLead =
@@ -255,9 +263,8 @@ public final class ProgressMonitor implements Component {
     }
 
     private void reportToConsensus(Consensus consensus, LogProgress log) {
-        MemberCondition next = new MemberCondition(
-                !log.lacksSpace() && hasLogWaited(log, PERIOD_TICKS), condition.successors(Fitness.SLOW));
-        if (next.logStalled() && !reportedToConsensus.logStalled()) {
+        MemberCondition next = new MemberCondition(hasLogWaited(log, PERIOD_TICKS), condition.successors(Fitness.SLOW));
+        if (next.logStalled() && !reportedToConsensus.logStalled() && !log.lacksSpace()) {
             LOG.warn("the write-ahead log completed no sync for an election timeout: until it does, this"
                     + " member acknowledges no writes and casts no votes; check the log's disk");
         } else if (!next.logStalled() && reportedToConsensus.logStalled() && !log.lacksSpace()) {
@@ -285,13 +292,15 @@ public final class ProgressMonitor implements Component {
     private void handOverIfNeeded(Consensus consensus) {
         boolean spaceless = spacelessTicks > PERIOD_TICKS;
         if (!spaceless && condition.stall().isEmpty()) {
+            transferPause = STALLED_TICKS;
             return;
         }
         condition.successors(spaceless ? Fitness.SLOW : Fitness.FIT).stream()
                 .findFirst()
                 .ifPresent(successor -> {
-                    // Writes wait during a transfer, so one that fails is not repeated at once.
-                    nextTransfer = ticks + STALLED_TICKS;
+                    // Writes wait during a transfer, so the pause doubles while transfers fail.
+                    nextTransfer = ticks + transferPause;
+                    transferPause = Math.min(2 * transferPause, 8 * STALLED_TICKS);
                     succession.transfer(
                             consensus,
                             successor,

@@ -156,8 +156,11 @@ final class ProtocolLoop {
         peers.publishStatistics(followers);
         snapshots.progress().forEach(followerWatch::noteTransfer);
         followerWatch.tick(followers, core.lastIndex());
-        Troubles troubles =
-                new Troubles(logLacksSpace, condition.logStalled(), followerWatch.silent(), followerWatch.behind());
+        Troubles troubles = new Troubles(
+                logLacksSpace,
+                condition.logStalled() && !logLacksSpace,
+                followerWatch.silent(),
+                followerWatch.behind());
         if (troubles.logLacksSpace() && !status.troubles().logLacksSpace()) {
             LOG.warn("the disk of the write-ahead log is nearly full: client writes are rejected while this"
                     + " member is the leader, and leadership is offered to members that have space; free"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -13,6 +14,7 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.reflection.v1.ServerReflectionResponse;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.kvorum.api.Reply;
 import io.kvorum.api.answer.PutAnswer;
@@ -159,6 +161,22 @@ class ConnectionsTest {
                             .next())
                     .isInstanceOf(StatusRuntimeException.class)
                     .hasMessage("FAILED_PRECONDITION: etcdserver: rpc not supported for learner");
+        }
+    }
+
+    @Test
+    void r187_aHealthCheckThatRequiresALeaderFailsWithoutOne() {
+        try (TestNode node = stack.serve()) {
+            node.health.setLeader(false);
+            Metadata requiresLeader = new Metadata();
+            requiresLeader.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
+            HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(node.channel());
+
+            assertThat(health.check(HealthCheckRequest.getDefaultInstance()).getStatus())
+                    .hasToString("SERVING");
+            assertThatThrownBy(() -> health.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(requiresLeader))
+                            .check(HealthCheckRequest.getDefaultInstance()))
+                    .hasMessage("UNAVAILABLE: etcdserver: no leader");
         }
     }
 

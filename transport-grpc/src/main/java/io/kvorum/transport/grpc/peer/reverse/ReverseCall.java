@@ -174,5 +174,10 @@ final class ReverseCall<Q, A> extends ClientCall<Q, A> {
         public void onCancel() {
             fail(Status.UNAVAILABLE.withDescription("the connection was closed"));
         }
+
+        @Override
+        public void onComplete() {
+            fail(Status.UNAVAILABLE.withDescription("the stream was closed"));
+        }
     }
 }

@@ -110,7 +110,7 @@ final class LogDirectory {
 
     /** Whether Ratis has ever been started in this directory. */
     boolean exists() {
-        return Files.exists(current.resolve("raft-meta"));
+        return Volume.local().exists(current.resolve("raft-meta"));
     }
 
     /** The Ratis indexes of the first and the last entry in the log; empty if there is none. */
@@ -181,7 +181,7 @@ final class LogDirectory {
     }
 
     private List<Path> segments() {
-        if (!Files.isDirectory(current)) {
+        if (!Volume.local().isDirectory(current)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(current)) {
@@ -274,7 +274,7 @@ final class LogDirectory {
 
     private static Optional<byte[]> read(Path file) {
         try {
-            return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+            return Volume.local().exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -62,12 +62,12 @@ final class LocalVolume implements Volume {
 
     @Override
     public boolean exists(Path path) {
-        return Files.exists(path);
+        return FileLookup.find(path).isPresent();
     }
 
     @Override
     public boolean isDirectory(Path path) {
-        return Files.isDirectory(path);
+        return FileLookup.find(path).filter(BasicFileAttributes::isDirectory).isPresent();
     }
 
     @Override
@@ -83,7 +83,7 @@ final class LocalVolume implements Volume {
     public void createDirectory(Path directory) throws IOException {
         try {
             // Java 17 rejects a link to an existing directory.
-            if (!isDirectory(directory)) {
+            if (!Files.isDirectory(directory)) {
                 Files.createDirectories(directory, permissions("rwx------"));
             }
         } catch (IOException failure) {

@@ -17,6 +17,7 @@ import io.kvorum.storage.mapdb.rescue.MapDbRescue;
 import io.kvorum.storage.mapdb.tree.Damage;
 import io.kvorum.storage.mapdb.value.ValueRescue;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,12 +78,18 @@ final class MapDbStorageFactory implements StorageFactory {
         } catch (StorageFileDamage damage) {
             throw new StorageCorruptionException(damage.getMessage(), damage);
         } catch (IOException failed) {
-            String advice = failed instanceof AccessDeniedException
-                    ? ": permission denied; make the member's user the owner of all files there"
-                    : "";
-            throw new ComponentException(
-                    "storage mapdb cannot be opened in " + context.directory() + ": " + failed.getMessage() + advice,
-                    failed);
+            throw cannotOpen(context, failed);
+        } catch (UncheckedIOException failed) {
+            throw cannotOpen(context, failed.getCause());
         }
+    }
+
+    private static ComponentException cannotOpen(StorageContext context, IOException failed) {
+        String advice = failed instanceof AccessDeniedException
+                ? ": permission denied; make the member's user the owner of all files there"
+                : "";
+        return new ComponentException(
+                "storage mapdb cannot be opened in " + context.directory() + ": " + failed.getMessage() + advice,
+                failed);
     }
 }

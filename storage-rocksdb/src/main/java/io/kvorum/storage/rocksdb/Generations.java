@@ -40,9 +40,9 @@ final class Generations {
     @Nullable
     Path current() throws IOException {
         Path file = root.resolve(CURRENT);
-        if (!Files.exists(file)) {
+        if (!Volume.local().exists(file)) {
             for (Path other : list()) {
-                if (Files.exists(other.resolve(USED))) {
+                if (Volume.local().exists(other.resolve(USED))) {
                     throw damaged("is missing, but " + other.getFileName() + " contains data");
                 }
             }
@@ -54,7 +54,7 @@ final class Generations {
         }
         current = Long.parseLong(name.group(1));
         Path directory = directory(current);
-        if (!Files.exists(directory)) {
+        if (!Volume.local().exists(directory)) {
             throw damaged("names " + directory.getFileName() + ", which is missing");
         }
         requireManifest(directory);
@@ -67,14 +67,14 @@ final class Generations {
      */
     private static void requireManifest(Path directory) throws IOException {
         Path name = directory.resolve(CURRENT);
-        if (!Files.exists(name)) {
+        if (!Volume.local().exists(name)) {
             throw new StorageCorruptionException("file " + name + " is missing, but its directory contains data", null);
         }
         String manifest = new String(Files.readAllBytes(name), StandardCharsets.ISO_8859_1).strip();
         if (!manifest.matches("MANIFEST-[0-9]+")) {
             throw new StorageCorruptionException("file " + name + " does not name a MANIFEST file", null);
         }
-        if (!Files.exists(directory.resolve(manifest))) {
+        if (!Volume.local().exists(directory.resolve(manifest))) {
             throw new StorageCorruptionException("file " + directory.resolve(manifest) + " is missing", null);
         }
     }
@@ -125,7 +125,7 @@ final class Generations {
     /** Call only after the switch: a crash before it leaves a store that was never active. */
     void markUsed() throws IOException {
         Path mark = directory(current).resolve(USED);
-        if (!Files.exists(mark)) {
+        if (!Volume.local().exists(mark)) {
             write(mark, "");
             volume.syncDirectory(directory(current));
         }

@@ -51,7 +51,7 @@ final class LinkedCopy extends StorageDecorator {
     }
 
     private static void link(Path from, Path to) throws IOException {
-        if (!Files.exists(from)) {
+        if (!Volume.local().exists(from)) {
             return;
         }
         try (Stream<Path> all = Files.walk(from)) {

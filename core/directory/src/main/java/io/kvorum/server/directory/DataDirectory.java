@@ -14,6 +14,7 @@ import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -122,7 +123,7 @@ public final class DataDirectory implements AutoCloseable {
             if (!Files.isWritable(directory)) {
                 throw new IOException(directory + " is read-only");
             }
-        } catch (IOException failure) {
+        } catch (IOException | UncheckedIOException failure) {
             throw new ComponentException("cannot write to WAL directory: " + failure, failure);
         }
     }
@@ -175,6 +176,8 @@ public final class DataDirectory implements AutoCloseable {
             step.run();
         } catch (IOException failure) {
             throw inaccessible(directory, failure);
+        } catch (UncheckedIOException failure) {
+            throw inaccessible(directory, failure.getCause());
         }
     }
 
@@ -385,8 +388,8 @@ public final class DataDirectory implements AutoCloseable {
     /** Records {@code --wal-dir}, so that a later start can tell a wrong setting from a lost log. */
     public void noteWalDirectory() {
         walDirectory.ifPresentOrElse(
-                path -> access(() -> places.update(
-                        places.walLocation(), path.toAbsolutePath().toString())),
+                path -> access(() -> unlessFull(() -> places.update(
+                        places.walLocation(), path.toAbsolutePath().toString()))),
                 () -> delete(places.walLocation()));
     }
 
@@ -451,6 +454,10 @@ public final class DataDirectory implements AutoCloseable {
             reason = "permission denied";
         } else if (failure instanceof FileSystemException refused) {
             reason = refused.getReason() == null ? "it cannot be created" : refused.getReason();
+        }
+        if (failure instanceof FileSystemException refused
+                && String.valueOf(refused.getFile()).startsWith(directory.resolve("member") + File.separator)) {
+            reason += " (" + refused.getFile() + ")";
         }
         return new ComponentException("cannot access data directory " + directory + ": " + reason, failure);
     }

@@ -4,6 +4,7 @@ import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +139,7 @@ record MemberPlaces(Volume volume, Path member) {
             try (VolumeFile file = volume.open(path, Volume.Mode.READ)) {
                 return file.length();
             }
-        } catch (IOException unreadable) {
+        } catch (IOException | UncheckedIOException unreadable) {
             return 0;
         }
     }

@@ -96,13 +96,13 @@ public final class StoppedDirectory implements AutoCloseable {
         requireReadable(places.member());
         FormerLayout former = new FormerLayout(directory, places, part -> false);
         Optional<NodeIdentity> atTop = former.identity(false);
-        if (atTop.isEmpty() && !Files.exists(places.identity())) {
+        if (atTop.isEmpty() && !places.exists(places.identity())) {
             throw missingIdentityError(directory, places);
         }
         Path lockFile = atTop.isPresent() ? directory.resolve(MemberPlaces.LOCK) : places.lock();
         DirectoryLock lock = DirectoryLock.take(places.volume(), directory, lockFile, !writes);
         try {
-            NodeIdentity identity = Files.exists(places.identity())
+            NodeIdentity identity = places.exists(places.identity())
                     ? NodeIdentity.decode(
                             places.textOf(places.identity()).orElseThrow(),
                             places.identity().toString())
@@ -144,7 +144,7 @@ public final class StoppedDirectory implements AutoCloseable {
 
     /** Whether a snapshot restore was interrupted, so that the data is incomplete. */
     public boolean isCutShort() {
-        return Files.exists(places.restoring()) && !identity.started();
+        return places.exists(places.restoring()) && !identity.started();
     }
 
     /** A subdirectory such as {@code storage} or {@code wal}, which may not exist. */
@@ -154,7 +154,7 @@ public final class StoppedDirectory implements AutoCloseable {
         }
         // After an interrupted migration, the notice may list entries that have already been moved.
         Path atTop = directory.resolve(part);
-        return former.isAtTop(part) && Files.exists(atTop) ? atTop : places.of(part);
+        return former.isAtTop(part) && places.exists(atTop) ? atTop : places.of(part);
     }
 
     /** Releases the lock. Idempotent. */

@@ -1,6 +1,7 @@
 package io.kvorum.server.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.kvorum.spi.MemberId;
 import io.kvorum.tck.sim.SimulatedCrash;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -92,5 +94,16 @@ final class DirectoryCrashTest {
         directory.markLost("rolled back");
         disk.crash(CrashLoss.ALL_UNSYNCED);
         assertThat(open(disk).lostMark()).contains("the disk was too full to record the reason");
+    }
+
+    @Test
+    void aFullDiskDoesNotPreventTheFirstStartThatRecordsTheLogDirectory(@TempDir Path logDirectory) {
+        SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(0));
+        DataDirectory directory = DataDirectory.open(
+                disk.volume(), InstantSource.fixed(Instant.EPOCH), DATA, Optional.of(logDirectory), false);
+        directory.write(BEGUN);
+        disk.setCapacity(disk.used());
+
+        assertThatCode(directory::noteWalDirectory).doesNotThrowAnyException();
     }
 }

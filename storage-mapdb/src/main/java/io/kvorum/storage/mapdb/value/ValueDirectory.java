@@ -8,6 +8,7 @@ import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.volume.Volumes;
 import io.kvorum.storage.mapdb.disk.StorageFileDamage;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
@@ -152,7 +153,7 @@ public final class ValueDirectory {
                 } catch (ClosedChannelException closed) {
                     evict(number, file);
                 } catch (IOException failed) {
-                    throw damaged(number, position, "it cannot be read: " + failed.getMessage());
+                    throw new StorageException("cannot read " + file(number) + ": " + failed, failed);
                 }
             }
         } finally {
@@ -178,7 +179,7 @@ public final class ValueDirectory {
                 throw damaged(number, 0, "it is missing");
             }
             file = files.open(file(number), Volume.Mode.READ);
-        } catch (IOException failed) {
+        } catch (IOException | UncheckedIOException failed) {
             throw new StorageException("cannot open " + file(number) + ": " + failed, failed);
         }
         open.put(number, file);

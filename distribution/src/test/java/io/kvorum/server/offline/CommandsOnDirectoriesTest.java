@@ -2,6 +2,7 @@ package io.kvorum.server.offline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.offline.MemberFiles.FirstState;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +78,60 @@ final class CommandsOnDirectoriesTest {
                 .matches("\\{\"made\":\"new\",\"member\":\"[0-9a-f]+\",\"cluster\":\"[0-9a-f]+\",\"revision\":8,"
                         + "\"from\":\"the storage\",\"losses\":1}\n"
                         + "\\{\"lost\":\"end\",\"after\":\\d+,\"text\":\"all changes after [^\"]+\"}\n");
+    }
+
+    @Test
+    void salvageCanReportALossInItsExitStatus() throws IOException {
+        Path damaged = copy();
+        assertThat(salvage(" --fail-on-loss").status()).isZero();
+        delete(directory.resolve("new"));
+        delete(damaged.resolve("member/wal"));
+
+        assertThat(salvage(" --fail-on-loss").status()).isEqualTo(6);
+        assertThat(directory.resolve("new/member")).isDirectory();
+    }
+
+    /** A link to itself fails with an error other than "no such file", also for root. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aFileThatCannotBeAccessedIsNeitherMissingNorDamaged() throws IOException {
+        Path data = copy();
+        Path storage = data.resolve("member/storage");
+        Path store = everythingIn(storage).stream()
+                .filter(file -> storage.equals(file.getParent()) && Files.isDirectory(file))
+                .findFirst()
+                .orElseThrow();
+        delete(store);
+        Files.createSymbolicLink(store, store);
+
+        assertThatThrownBy(() ->
+                        Kvorum.embedded().dataDirectory(data).port(0).start().close())
+                .hasMessageContainingAll(store.toString(), "symbolic links")
+                .hasMessageNotContaining("is damaged");
+    }
+
+    @Test
+    void rootLeavesTheFilesToTheOwnerOfTheDirectory() throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can change the owner of a file");
+        Path data = copy();
+        Files.createDirectory(directory.resolve("new"));
+        for (Path file : everythingIn(directory)) {
+            Files.setAttribute(file, "unix:uid", 4711);
+        }
+
+        assertThat(CommandRun.utl(directory, "defrag --data-dir=" + data).status())
+                .isZero();
+        assertThat(salvage("").status()).isZero();
+
+        for (Path file : everythingIn(directory)) {
+            assertThat(Files.getAttribute(file, "unix:uid")).as("%s", file).isEqualTo(4711);
+        }
+    }
+
+    private static List<Path> everythingIn(Path top) throws IOException {
+        try (Stream<Path> files = Files.walk(top)) {
+            return files.toList();
+        }
     }
 
     @Test

@@ -51,7 +51,12 @@ public final class Work implements Action {
     @Override
     public void run(CommandLine line, Invocation invocation) {
         try {
-            action.run(line, invocation);
+            List<KeptOwner> owners = KeptOwner.ofDirectoriesIn(line, invocation);
+            try {
+                action.run(line, invocation);
+            } finally {
+                owners.forEach(KeptOwner::restore);
+            }
         } catch (EndedEarlyException ended) {
             throw new Failure(INTERRUPTED, String.valueOf(ended.getMessage()));
         } catch (ComponentException

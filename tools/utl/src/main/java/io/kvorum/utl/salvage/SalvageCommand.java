@@ -20,6 +20,7 @@ import java.util.List;
 /** {@code salvage}: creates a new member from a damaged data directory. */
 public final class SalvageCommand {
     private static final int LINES = 50;
+    private static final int DATA_LOST = 6;
 
     private SalvageCommand() {}
 
@@ -45,6 +46,9 @@ public final class SalvageCommand {
                                 "",
                                 "snapshot files of the same cluster to fill gaps from",
                                 false),
+                        Flag.bool(
+                                "fail-on-loss",
+                                "exit with status 6 if data was lost; the new directory is created anyway"),
                         Flag.bool("without-users", "drop all users and roles, which disables authentication"),
                         new Flag(
                                 "bump-revision",
@@ -76,6 +80,9 @@ public final class SalvageCommand {
                 printJson(result, made.directory(), invocation);
             } else {
                 print(result, made.directory(), invocation);
+            }
+            if (line.isOn("fail-on-loss") && !result.losses().isEmpty()) {
+                throw new Failure(DATA_LOST, "data was lost");
             }
         } catch (IOException failure) {
             throw FileFailure.of(directory, failure);

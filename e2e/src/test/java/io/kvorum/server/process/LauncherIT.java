@@ -107,6 +107,15 @@ final class LauncherIT {
         }
     }
 
+    @Test
+    void theUsersCollectorAndHeapSizeWin() {
+        ServerProcess server = ServerProcess.in(directory)
+                .variable("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -Xms64m -XX:MaxRAMPercentage=10");
+
+        assertThat(flags(server))
+                .contains("-XX:+UseG1GC", "InitialHeapSize=67108864", "MaxRAMPercentage=10", "MaxHeapFreeRatio=40");
+    }
+
     /** If one were missing, the member would fall back to another write-ahead log than Chronicle Queue. */
     @Test
     void theOptionsOpenThePackagesThatTheManifestOpens() throws IOException {

@@ -15,13 +15,14 @@ final class ClusterTraining {
     private ClusterTraining() {}
 
     /** The second member joins the first, so that neither waits for a peer that failed to start. Blocks for a few seconds. */
-    static void run(Path directory) throws IOException {
+    static void run(Path directory, String transports) throws IOException {
         String firstUrl = freeUrl();
         String founders = "first=" + firstUrl;
-        try (Kvorum first = member(directory, "first", firstUrl, founders).start()) {
+        try (Kvorum first =
+                member(directory, transports, "first", firstUrl, founders).start()) {
             String secondUrl = freeUrl();
             Training.addMember(URI.create(first.clientEndpoint()), secondUrl);
-            try (Kvorum second = member(directory, "second", secondUrl, founders + ",second=" + secondUrl)
+            try (Kvorum second = member(directory, transports, "second", secondUrl, founders + ",second=" + secondUrl)
                     .setting("initial-cluster-state", "existing")
                     .start()) {
                 Training.replicate(URI.create(first.clientEndpoint()));
@@ -30,10 +31,12 @@ final class ClusterTraining {
         }
     }
 
-    private static Kvorum.Builder member(Path directory, String name, String peerUrl, String cluster) {
+    private static Kvorum.Builder member(
+            Path directory, String transports, String name, String peerUrl, String cluster) {
         return Kvorum.embedded()
                 .dataDirectory(directory.resolve(name))
                 .port(0)
+                .setting("client-transports", transports)
                 .setting("name", name)
                 .setting("listen-peer-urls", peerUrl)
                 .setting("initial-advertise-peer-urls", peerUrl)

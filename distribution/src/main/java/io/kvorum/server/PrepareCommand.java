@@ -6,6 +6,7 @@ import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.plugin.InstalledPlugins;
+import io.kvorum.server.plugin.Port;
 import io.kvorum.server.preparation.Training;
 import io.kvorum.server.wiring.Node;
 import io.kvorum.spi.ComponentException;
@@ -67,22 +68,33 @@ final class PrepareCommand {
         List<String> flags = new ArrayList<>();
         settings.forEach((name, value) -> flags.add("--" + name + "=" + value));
         given.forEach(setting -> flags.add(setting.replaceFirst("^-{0,2}", "--")));
+        // Another transport would listen on its real port, and would not understand the training's requests.
+        String transports = WarmUpPlugins.transports(configure(flags).parts().all());
+        if (transports.isEmpty()) {
+            throw new ComponentException("prepare needs one of the client transports grpc, grpc-direct and http");
+        }
+        flags.add("--" + Port.CLIENT_TRANSPORT.flag() + "=" + transports);
+        Configuration configuration = configure(flags);
+        new EndingSignal().remember();
+        try (Node member =
+                Main.start(Main.supervisor(configuration), configuration, SystemdNotice.of(Map.of()), () -> {})) {
+            Training.run(member.clientUrls().stream().map(URI::create).toList());
+        }
+        trainRestart(configuration);
+        if (configuration.parts().peerTransport().isPresent()) {
+            trainCluster(directory, transports);
+        }
+        Kvorum.deleteTree(directory);
+    }
+
+    private static Configuration configure(List<String> flags) {
         Request request =
                 new ConfigurationSources(flags.toArray(String[]::new), Map.of()).read(InstalledPlugins::registry);
         if (!(request instanceof Request.Start start)) {
             throw new ComponentException(
                     "prepare accepts only server settings, not --help, --version or --print-config");
         }
-        new EndingSignal().remember();
-        try (Node member = Main.start(
-                Main.supervisor(start.configuration()), start.configuration(), SystemdNotice.of(Map.of()), () -> {})) {
-            Training.run(member.clientUrls().stream().map(URI::create).toList());
-        }
-        trainRestart(start.configuration());
-        if (start.configuration().parts().peerTransport().isPresent()) {
-            trainCluster(directory);
-        }
-        Kvorum.deleteTree(directory);
+        return start.configuration();
     }
 
     /** Most starts find data, which takes other code. Parts that keep theirs in memory may refuse a second start. */
@@ -95,9 +107,9 @@ final class PrepareCommand {
     }
 
     /** A custom build may lack the default parts, and another program may take a port; what was learnt so far is still of use. */
-    private static void trainCluster(Path directory) {
+    private static void trainCluster(Path directory, String transports) {
         try {
-            ClusterTraining.run(directory);
+            ClusterTraining.run(directory, transports);
         } catch (IOException | ComponentException | ConfigurationException failure) {
             warn("failed to prepare fast startup for cluster members", failure);
         }

@@ -36,9 +36,7 @@ final class WarmUpPlugins {
      * serve gRPC, or if no combination is on the class path.
      */
     static Optional<Map<String, String>> settings(Collection<Part> selected, Collection<Part> onClassPath) {
-        String transports = TRANSPORTS.stream()
-                .filter(name -> contains(selected, Port.CLIENT_TRANSPORT, name))
-                .collect(Collectors.joining(","));
+        String transports = transports(selected);
         if (!transports.startsWith("grpc")) {
             return Optional.empty();
         }
@@ -51,6 +49,13 @@ final class WarmUpPlugins {
                     combination.forEach((port, name) -> settings.put(port.flag(), name));
                     return settings;
                 });
+    }
+
+    /** The selected client transports that use only the client URLs, separated by commas. */
+    static String transports(Collection<Part> selected) {
+        return TRANSPORTS.stream()
+                .filter(name -> contains(selected, Port.CLIENT_TRANSPORT, name))
+                .collect(Collectors.joining(","));
     }
 
     private static long shared(Map<Port, String> combination, Collection<Part> parts) {

@@ -40,10 +40,23 @@ public interface ClientTransportContext {
      * @throws ComponentException if the class path has no listener service
      */
     default ClientTransport listen(ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        return listenerService(urls).listen(this, urls, handlers);
+    }
+
+    /**
+     * Like {@link #listen}, for a protocol in which the server speaks first. The handler is created as soon as the client has connected
+     * and completed any TLS handshake, and can write at once. To drop silent clients, it must {@linkplain Connection#schedule set a timer}.
+     *
+     * @since 1.13
+     */
+    default ClientTransport listenAndGreet(ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        return listenerService(urls).listenAndGreet(this, urls, handlers);
+    }
+
+    private static ListenerService listenerService(ListenUrls urls) {
         return ServiceLookup.ofClassPath().find(ListenerService.class).stream()
                 .findFirst()
                 .orElseThrow(() -> new ComponentException("cannot listen on " + urls
-                        + ": add the dependency io.kvorum:kvorum-transport-netty to the server or the test"))
-                .listen(this, urls, handlers);
+                        + ": add the dependency io.kvorum:kvorum-transport-netty to the server or the test"));
     }
 }

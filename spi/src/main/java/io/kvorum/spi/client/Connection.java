@@ -4,13 +4,15 @@ import io.kvorum.api.ClientStream;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
+import io.kvorum.spi.runtime.Cancellable;
+import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
  * A client connection of the {@link ListenerService}. Use it only from its {@link ConnectionHandler} and from the
  * callbacks passed to its methods, which all run on the connection's thread. A call, stream, write or close from
- * another thread throws {@link IllegalStateException}. No method blocks.
+ * another thread throws {@link IllegalStateException}; use {@link #execute} to get there. No method blocks.
  */
 public interface Connection {
     /** Returns a service such as {@code Kv}. Throws a {@code KvorumException} with {@code UNIMPLEMENTED} if the member lacks it. */
@@ -46,6 +48,24 @@ public interface Connection {
      * including the bytes that the current callback and the callbacks of those calls still write.
      */
     void close();
+
+    /**
+     * Runs a task on the connection's thread, like a callback, unless the connection has closed. Any thread.
+     *
+     * @since 1.13
+     */
+    default void execute(Runnable task) {
+        schedule(Duration.ZERO, task);
+    }
+
+    /**
+     * Like {@link #execute}, after a delay. Closing the connection cancels the task.
+     *
+     * @since 1.13
+     */
+    default Cancellable schedule(Duration delay, Runnable task) {
+        throw new UnsupportedOperationException("this listener service has no timers");
+    }
 
     /** A unary method of a service, for example {@code kv::put}. */
     @FunctionalInterface

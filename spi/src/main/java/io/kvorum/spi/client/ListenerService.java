@@ -9,7 +9,8 @@ import java.util.function.Function;
  * <table>
  * <caption>Rules that the listener service keeps, in addition to CLI-2 to CLI-13</caption>
  * <tr><td>LIS-1</td><td>A handler and its callbacks run on one thread. The handler is created once the member is
- * serving and the client has sent its first bytes. The client must send them within ten seconds.</td></tr>
+ * serving and the client has sent its first bytes. The client must send them within ten seconds. A protocol that
+ * greets does not wait for them.</td></tr>
  * <tr><td>LIS-2</td><td>The handler receives no bytes while a call is in progress, a stream request waits for demand, or the output
  * buffer is full. Pipelined calls therefore complete in order.</td></tr>
  * <tr><td>LIS-3</td><td>Buffered input and output count against the client memory budget. A connection is closed if its request is too
@@ -20,10 +21,23 @@ import java.util.function.Function;
  * own use.</td></tr>
  * <tr><td>LIS-6</td><td>If a handler throws anything but a {@code KvorumException}, the error is logged and only its connection is
  * closed.</td></tr>
+ * <tr><td>LIS-7</td><td>When a client closes the connection or its sending side, the requests that have arrived are still handled, and
+ * their responses are sent if possible. Streams then end. A call that takes five more seconds is cancelled, and ends the
+ * connection.</td></tr>
  * </table>
  */
 public interface ListenerService {
     /** Implements {@link ClientTransportContext#listen}. */
     ClientTransport listen(
             ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers);
+
+    /**
+     * Implements {@link ClientTransportContext#listenAndGreet}.
+     *
+     * @since 1.13
+     */
+    default ClientTransport listenAndGreet(
+            ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        throw new UnsupportedOperationException("this listener service waits for the client's first bytes");
+    }
 }

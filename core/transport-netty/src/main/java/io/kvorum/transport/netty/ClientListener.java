@@ -118,10 +118,16 @@ public final class ClientListener implements AutoCloseable {
     }
 
     /** Opens a socket for a single protocol, which shares this listener's threads and limits. The caller closes it. */
-    Channel bindDedicated(ListenAddress address, Optional<TlsIdentity> identity, ProtocolGate gate) {
+    Channel bindDedicated(ListenAddress address, Optional<TlsIdentity> identity, ProtocolGate gate, boolean greets) {
         List<String> protocols = List.of(gate.protocol().applicationProtocol());
         Optional<TlsListener> tls = identity.map(own -> new TlsListener("client", own, protocols, handshakes, metrics));
-        return bind(address, connection -> initialize(connection, tls, false, any -> List.of(gate)));
+        return bind(address, connection -> {
+            initialize(connection, tls, false, any -> List.of(gate));
+            if (greets) {
+                String next = connection.pipeline().context(FirstBytes.class).name();
+                connection.pipeline().addBefore(next, null, new Greeting(tls.isPresent()));
+            }
+        });
     }
 
     private Channel bind(ListenAddress address, Consumer<Channel> initializer) {

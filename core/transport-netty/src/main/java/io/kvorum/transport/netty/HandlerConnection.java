@@ -13,16 +13,25 @@ import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.client.ClientTransportContext;
 import io.kvorum.spi.client.Connection;
 import io.kvorum.spi.client.ConnectionHandler;
+import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,7 +40,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Runs a plug-in's handler on one connection, and decides when it receives the next request. Event loop only, except for {@link #execute}. */
+/** Runs a plug-in's handler on one connection, and decides when it receives the next request. Event loop only, except for tasks and timers. */
 final class HandlerConnection extends ChannelInboundHandlerAdapter implements Connection {
     /** A busy connection still reads this much, in order to notice that its client has disconnected. */
     private static final int READ_AHEAD_BYTES = 16 * 1024;
@@ -39,20 +48,26 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     /** Without this limit, many pipelined requests that need no service call would starve the other connections on the event loop. */
     private static final int REQUESTS_PER_TURN = 64;
 
+    /** A client that has ended its input may have gone, so a call that waits for longer, such as for a lock, is cancelled. */
+    private static final Duration CALL_LIMIT_AFTER_INPUT = Duration.ofSeconds(5);
+
     private final Channel channel;
     private final ClassLoader pluginLoader;
     private final MemoryBudget budget;
     private final Services services;
+    private final HandlerMetrics metrics;
     private final Consumer<Throwable> onHandlerFailure;
     private final List<X509Certificate> certificates;
     private final HandlerInput input;
     private final HandlerOutput output;
     private final Set<ClientCall> calls = new HashSet<>();
+    private final Map<ClientCall, Cancellable> limits = new HashMap<>();
     private final List<HandlerStream<?, ?>> streams = new ArrayList<>();
     private ConnectionHandler handler;
     private Optional<String> token = Optional.empty();
     private Optional<KvorumException> closeReason = Optional.empty();
     private boolean closing;
+    private boolean inputEnded;
     private boolean responding;
     private boolean yielding;
 
@@ -60,12 +75,14 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
             Channel channel,
             ClientTransportContext context,
             Services services,
+            HandlerMetrics metrics,
             ClassLoader pluginLoader,
             Consumer<Throwable> onHandlerFailure) {
         this.channel = channel;
         this.pluginLoader = pluginLoader;
         this.budget = context.runtime().clientMemory();
         this.services = services;
+        this.metrics = metrics;
         this.onHandlerFailure = onHandlerFailure;
         this.certificates = ConnectionSecurity.of(channel).certificateChain();
         long limit = (long) context.requestBytesMax() + ClientTransportContext.MESSAGE_OVERHEAD;
@@ -75,7 +92,11 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     }
 
     void start(Function<Connection, ConnectionHandler> handlers) {
+        // Neither the end of the input nor a failed write may discard the requests that have arrived.
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        channel.config().setAutoClose(false);
         guard(() -> handler = handlers.apply(this));
+        wakeUp();
     }
 
     @Override
@@ -95,9 +116,15 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         requireEventLoop();
         ClientCall call = new HandlerCall(budget, channel, certificates, token);
         calls.add(call);
-        Reply<R> reply = Reply.of(
-                response -> execute(() -> respond(call, () -> onResponse.accept(response))),
-                error -> execute(() -> respond(call, () -> handler.onError(error))));
+        if (inputEnded) {
+            limit(call);
+        }
+        Reply<R> reply = metrics.counting(
+                call,
+                request,
+                Reply.of(
+                        response -> execute(() -> respond(call, () -> onResponse.accept(response))),
+                        error -> execute(() -> respond(call, () -> handler.onError(error)))));
         try {
             method.call(call, request, reply);
         } catch (KvorumException error) {
@@ -105,10 +132,15 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         }
     }
 
+    private void limit(ClientCall call) {
+        limits.put(call, schedule(CALL_LIMIT_AFTER_INPUT, output::abort));
+    }
+
     private void respond(ClientCall call, Runnable callback) {
         if (!calls.remove(call)) {
             return;
         }
+        Optional.ofNullable(limits.remove(call)).ifPresent(Cancellable::cancel);
         responding = true;
         try {
             callback.run();
@@ -148,12 +180,29 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     }
 
     /** Runs an event in a task of its own, so that the handler is never re-entered. Any thread. */
-    void execute(Runnable event) {
+    @Override
+    public void execute(Runnable event) {
         try {
             channel.eventLoop().execute(() -> guard(() -> handle(event)));
         } catch (RejectedExecutionException stopped) {
             // The event loop closed its connections when it stopped.
         }
+    }
+
+    @Override
+    public Cancellable schedule(Duration delay, Runnable task) {
+        Future<?> timer;
+        try {
+            timer = channel.eventLoop()
+                    .schedule(
+                            () -> guard(() -> handle(task)), TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException stopped) {
+            return () -> {};
+        }
+        ChannelFutureListener onClose = closed -> timer.cancel(false);
+        channel.closeFuture().addListener(onClose);
+        timer.addListener(done -> channel.closeFuture().removeListener(onClose));
+        return () -> timer.cancel(false);
     }
 
     private void guard(Runnable pluginCode) {
@@ -185,6 +234,7 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
                 yieldTurn();
             }
         }
+        closing |= inputEnded && !input.mayHaveRequest();
         if (calls.isEmpty() && input.size() == 0) {
             input.clear(); // Until now, the buffer's reservation covered the request in progress.
         }
@@ -193,7 +243,7 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         streams.removeIf(HandlerStream::isCancelled);
         if (closing) {
             continueClosing();
-        } else if (channel.isWritable()) {
+        } else if (output.hasRoom()) {
             streams.forEach(HandlerStream::resume);
         }
     }
@@ -214,7 +264,7 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         return !closing
                 && !yielding
                 && calls.isEmpty()
-                && channel.isWritable()
+                && output.hasRoom()
                 && streams.stream().noneMatch(HandlerStream::awaitsDemand);
     }
 
@@ -223,7 +273,7 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         if (calls.isEmpty()) {
             input.clear();
             closeReason.ifPresent(handler::onError);
-            output.close();
+            output.close(inputEnded);
         }
     }
 
@@ -254,9 +304,28 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     }
 
     @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            endInput();
+        }
+    }
+
+    private void endInput() {
+        if (!inputEnded) {
+            inputEnded = true;
+            calls.forEach(this::limit);
+            wakeUp();
+        }
+    }
+
+    /** The handler's own exceptions do not reach the pipeline. */
+    @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        // A reset or an invalid TLS record: the handler's own exceptions do not reach the pipeline.
-        output.abort();
+        if (cause instanceof IOException) {
+            endInput(); // a reset
+        } else {
+            output.abort(); // an invalid TLS record
+        }
     }
 
     @Override

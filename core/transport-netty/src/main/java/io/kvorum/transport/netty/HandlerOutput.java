@@ -5,6 +5,7 @@ import io.kvorum.transport.netty.socket.LingeringClose;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelOption;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,9 @@ final class HandlerOutput {
     private final MemoryBudget budget;
     private boolean closed;
 
+    /** The client has gone. Its remaining requests are handled, and the output is discarded. */
+    private boolean broken;
+
     HandlerOutput(Channel channel, MemoryBudget budget) {
         this.channel = channel;
         this.memory = ConnectionMemory.of(channel);
@@ -34,7 +38,7 @@ final class HandlerOutput {
      * @param reserved whether they replace a response for which a service has reserved memory
      */
     void write(byte[] bytes, boolean reserved) {
-        if (closed) {
+        if (closed || broken) {
             return;
         }
         int size = bytes.length;
@@ -48,10 +52,15 @@ final class HandlerOutput {
         channel.write(Unpooled.wrappedBuffer(bytes)).addListener(written -> {
             memory.await(-size);
             budget.give(size);
-            if (!written.isSuccess()) {
-                abort();
+            if (!written.isSuccess() && !broken) {
+                broken = true;
+                channel.pipeline().fireChannelWritabilityChanged();
             }
         });
+    }
+
+    boolean hasRoom() {
+        return broken || channel.isWritable();
     }
 
     boolean isClosed() {
@@ -59,12 +68,19 @@ final class HandlerOutput {
     }
 
     /** Closes the connection once the client has read the output, or after a timeout. */
-    void close() {
+    void close(boolean inputEnded) {
         if (isClosed()) {
             return;
         }
+        if (broken) {
+            abort();
+            return;
+        }
         closed = true;
-        channel.pipeline().addAfter(channel.pipeline().context(memory).name(), null, new LingeringClose(LINGER));
+        if (!inputEnded) {
+            channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+            channel.pipeline().addAfter(channel.pipeline().context(memory).name(), null, new LingeringClose(LINGER));
+        }
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         Future<?> timeout = channel.eventLoop().schedule(this::abort, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         channel.closeFuture().addListener(done -> timeout.cancel(false));

@@ -30,6 +30,7 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     private final ClientTransportContext context;
     private final ListenUrls urls;
     private final Function<Connection, ConnectionHandler> handlers;
+    private final boolean greets;
     /** The server sets it as the context class loader while a factory creates its transport. */
     private final ClassLoader pluginLoader = Thread.currentThread().getContextClassLoader();
 
@@ -39,10 +40,15 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final List<String> boundUrls = new ArrayList<>();
     private volatile Services services;
+    private volatile HandlerMetrics callMetrics;
     private volatile boolean stopped;
 
     HandlerTransport(
-            ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+            ClientTransportContext context,
+            ListenUrls urls,
+            Function<Connection, ConnectionHandler> handlers,
+            boolean greets) {
+        this.greets = greets;
         this.context = context;
         this.urls = urls;
         this.handlers = handlers;
@@ -80,7 +86,7 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
         }
         ListenAddress address = ListenAddress.tcp(url);
         Channel socket =
-                ClientListener.of(context).bindDedicated(address, tls ? context.tls() : Optional.empty(), gate);
+                ClientListener.of(context).bindDedicated(address, tls ? context.tls() : Optional.empty(), gate, greets);
         sockets.add(socket);
         boundUrls.add(address.boundAs(socket.localAddress()));
     }
@@ -98,6 +104,7 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     @Override
     public void serve(Services served) {
         services = served;
+        callMetrics = new HandlerMetrics(context.runtime(), served);
         gate.open();
     }
 
@@ -124,7 +131,8 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
             channel.close();
             return;
         }
-        HandlerConnection connection = new HandlerConnection(channel, context, services, pluginLoader, this::report);
+        HandlerConnection connection =
+                new HandlerConnection(channel, context, services, callMetrics, pluginLoader, this::report);
         channel.pipeline().addLast(connection);
         connection.start(handlers);
         begin.run();

@@ -13,6 +13,12 @@ public final class NettyListenerService implements ListenerService {
     @Override
     public ClientTransport listen(
             ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
-        return new HandlerTransport(context, urls, handlers);
+        return new HandlerTransport(context, urls, handlers, false);
+    }
+
+    @Override
+    public ClientTransport listenAndGreet(
+            ClientTransportContext context, ListenUrls urls, Function<Connection, ConnectionHandler> handlers) {
+        return new HandlerTransport(context, urls, handlers, true);
     }
 }

@@ -158,6 +158,71 @@ final class ListenerServiceTest {
     }
 
     @Test
+    void lis1_tasksAndTimersRunOnTheConnectionsThread() throws IOException {
+        Socket client = connect("O");
+        Connection connection =
+                (Connection) observed.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+
+        connection.execute(() -> connection.write(new byte[] {'e'}));
+        assertThat(client.getInputStream().read()).isEqualTo('e');
+        connection.schedule(Duration.ofMillis(1), connection::close);
+        assertThat(readToEnd(client)).isEmpty();
+    }
+
+    @Test
+    void lis1_aProtocolCanGreet() throws IOException {
+        transport.close();
+        transport = context.listenAndGreet(
+                ListenUrls.setting("urls", "greeting", 0).defaultValue().orElseThrow(), connection -> {
+                    connection.write(new byte[] {'h'});
+                    return new Handler(connection);
+                });
+        transport.bind();
+        transport.serve(services.builder().build());
+
+        Socket client = connect("");
+        assertThat(client.getInputStream().read()).isEqualTo('h');
+        assertServed(client);
+    }
+
+    @Test
+    void lis7_requestsBeforeAHalfCloseAreAnswered() throws IOException {
+        Socket client = connect("W" + "G".repeat(20_000));
+        client.shutdownOutput();
+
+        assertThat(readToEnd(client)).isEqualTo("g".repeat(20_000));
+        Await.until(() -> closedHandlers.get() == 1, SECONDS, "onClose");
+        assertThat(services.watches().element().calls()).contains("close");
+    }
+
+    /** The first response makes the client's kernel reset the connection. */
+    @Test
+    void lis7_requestsBeforeACloseAreHandled() throws IOException {
+        for (int i = 0; i < 40; i++) {
+            connect("G".repeat(50)).close();
+        }
+
+        Await.until(() -> closedHandlers.get() == 40, SECONDS, "onClose");
+        assertThat(services.requests()).hasSize(40 * 50);
+    }
+
+    @Test
+    void callsCountInTheRequestMetrics() throws IOException {
+        assertServed(connect(""));
+
+        assertThat(metrics()
+                        .count(
+                                "grpc_server_started_total",
+                                "grpc_service",
+                                "etcdserverpb.KV",
+                                "grpc_method",
+                                "Range",
+                                "grpc_type",
+                                "unary"))
+                .isOne();
+    }
+
+    @Test
     void aHandlerRunsWithItsPluginsContextClassLoader() throws IOException {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         ClassLoader pluginLoader = new ClassLoader(before) {};

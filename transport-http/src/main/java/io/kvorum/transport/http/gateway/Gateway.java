@@ -22,6 +22,7 @@ import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.JsonSyntaxException;
 import io.kvorum.transport.http.json.MessageReader;
+import io.kvorum.transport.netty.CountedCall;
 import io.kvorum.transport.netty.MethodMetrics;
 import io.netty.util.concurrent.Future;
 import java.io.ByteArrayInputStream;

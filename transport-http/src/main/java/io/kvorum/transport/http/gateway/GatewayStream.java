@@ -16,6 +16,7 @@ import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.exchange.PartedAnswer;
 import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.MessageWriter;
+import io.kvorum.transport.netty.CountedCall;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;

@@ -1,14 +1,13 @@
-package io.kvorum.transport.http.gateway;
+package io.kvorum.transport.netty;
 
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.spi.runtime.Clock;
-import io.kvorum.transport.netty.MethodMetrics;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Counts one gateway call in the gRPC metrics. etcd does the same, because its gateway calls its gRPC server. Thread-safe. */
-final class CountedCall {
+/** Counts a call of another protocol in the gRPC metrics, as etcd does for its JSON gateway. Thread-safe. */
+public final class CountedCall {
     private final MethodMetrics metrics;
     private final long begun;
     private final AtomicBoolean handled = new AtomicBoolean();
@@ -19,30 +18,30 @@ final class CountedCall {
     }
 
     /** Counts the start now, and the end if the call is cancelled or times out before it has another outcome. */
-    static CountedCall start(MethodMetrics metrics, RequestContext context, Clock clock) {
+    public static CountedCall start(MethodMetrics metrics, RequestContext context, Clock clock) {
         CountedCall call = new CountedCall(metrics);
         context.onCancel(() -> call.handled(
                 clock.nanoseconds() >= context.deadlineNanos() ? StatusCode.DEADLINE_EXCEEDED : StatusCode.CANCELED));
         return call;
     }
 
-    void received() {
+    public void received() {
         metrics.received();
     }
 
-    void sent() {
+    public void sent() {
         metrics.sent();
     }
 
     /** Only the first outcome counts. */
-    void handled(StatusCode status) {
+    public void handled(StatusCode status) {
         if (!handled.getAndSet(true)) {
             metrics.handled(status, begun);
         }
     }
 
     /** Counts the outcome of a unary call, and passes it on. */
-    <A> Reply<A> counting(Reply<A> reply) {
+    public <A> Reply<A> counting(Reply<A> reply) {
         return Reply.of(
                 response -> {
                     sent();

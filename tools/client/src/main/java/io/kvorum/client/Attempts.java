@@ -59,6 +59,9 @@ final class Attempts {
             worthAnotherRound |= isWorthWaiting(failure);
         }
         if (refusing.size() >= members || deadline.passed()) {
+            // The caller of a stream may try again after the failure.
+            refusing.clear();
+            triedInRound.clear();
             return false;
         }
         if (failures % members != 0 && triedInRound.size() + refusing.size() < members) {

@@ -127,6 +127,19 @@ final class EndpointStatesTest {
     }
 
     @Test
+    void aWatchThatEveryMemberHasRefusedCanBeTriedAgain() {
+        List.of(troubled, healthy).forEach(member -> member.on("Watch", failing(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)));
+        try (EtcdClient client = to(troubled.endpoint(), healthy.endpoint()).build();
+                WatchGroup group = client.watchGroup()) {
+            group.add(WatchCreateRequest.getDefaultInstance());
+            assertThatThrownBy(group::next).hasMessage(ErrorCode.NOT_SUPPORTED_FOR_LEARNER.text());
+
+            serving(healthy);
+            assertThat(group.next().getCreated()).isTrue();
+        }
+    }
+
+    @Test
     void aResponseThatIsTooLargeIsNotRequestedElsewhere() {
         troubled.on("Range", call -> call.fail(8, "the response exceeds the limit of 1 bytes per response"));
         try (EtcdClient client = to(troubled.endpoint(), healthy.endpoint()).build()) {

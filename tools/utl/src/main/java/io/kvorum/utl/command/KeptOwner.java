@@ -6,51 +6,58 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Invocation;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystems;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** Gives the files that root creates in another user's directory to that user, because the member could not open them otherwise. */
+/**
+ * Gives the files that root creates in another user's directory to that user, because the member could not open them otherwise. That user
+ * can rename them meanwhile, so they are reached through open directories, and no link is followed.
+ */
 final class KeptOwner {
-    private static final String USER = "unix:uid";
-    private static final String GROUP = "unix:gid";
-    private static final Integer ROOT = 0;
-    private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"))
-            && FileSystems.getDefault().supportedFileAttributeViews().contains("unix");
+    private static final String ROOT = "root";
 
     private final Path directory;
-    private final Object user;
-    private final Object group;
+    private final SecureDirectoryStream<Path> parent;
+    private final PosixFileAttributes original;
 
-    /** The files that root had there before, by inode. They stay as they are. */
+    /** The keys of the files that root had there before. They stay as they are. */
     private final Set<Object> earlier = new HashSet<>();
 
-    private KeptOwner(Path directory) throws IOException {
+    private interface Visitor {
+        void visit(PosixFileAttributeView file, Object key) throws IOException;
+    }
+
+    private KeptOwner(Path directory, SecureDirectoryStream<Path> parent) throws IOException {
         this.directory = directory;
-        user = Files.getAttribute(directory, USER);
-        group = Files.getAttribute(directory, GROUP);
-        for (Path file : filesOfRoot()) {
-            earlier.add(inode(file));
-        }
+        this.parent = parent;
+        original = view(parent, directory).readAttributes();
+        visitFilesOfRoot(parent, directory, (file, key) -> earlier.add(key));
     }
 
     /** Call this before the command writes. Returns those of its directories that exist and are another user's, if root runs it. */
     static List<KeptOwner> ofDirectoriesIn(CommandLine line, Invocation invocation) {
         List<KeptOwner> owners = new ArrayList<>();
         for (String flag : List.of("data-dir", "output", "output-dir")) {
-            if (IS_ROOT && line.has(flag) && !line.text(flag).isEmpty()) {
+            if (ROOT.equals(System.getProperty("user.name"))
+                    && line.has(flag)
+                    && !line.text(flag).isEmpty()) {
                 Path directory = invocation.file(line.text(flag));
                 try {
-                    if (Files.isDirectory(directory) && !ROOT.equals(Files.getAttribute(directory, USER))) {
-                        owners.add(new KeptOwner(directory.toRealPath()));
+                    if (Files.isDirectory(directory)
+                            && !ROOT.equals(Files.getOwner(directory).getName())) {
+                        addIfSupported(directory.toRealPath(), owners);
                     }
-                } catch (IOException failure) {
+                } catch (IOException | DirectoryIteratorException failure) {
                     throw new ComponentException("cannot read " + directory + ": " + failure, failure);
                 }
             }
@@ -58,41 +65,57 @@ final class KeptOwner {
         return owners;
     }
 
-    /** Does not follow links. */
+    @SuppressWarnings("StreamResourceLeak") // closed by restore
+    private static void addIfSupported(Path directory, List<KeptOwner> owners) throws IOException {
+        DirectoryStream<Path> parent = Files.newDirectoryStream(directory.resolve(".."));
+        if (parent instanceof SecureDirectoryStream<Path> secure && directory.getFileName() != null) {
+            owners.add(new KeptOwner(directory, secure));
+        } else {
+            parent.close();
+        }
+    }
+
+    /** Call this once. */
     void restore() {
-        try {
-            for (Path file : filesOfRoot()) {
-                if (!earlier.contains(inode(file))) {
-                    Files.setAttribute(file, GROUP, group, NOFOLLOW_LINKS);
-                    Files.setAttribute(file, USER, user, NOFOLLOW_LINKS);
+        try (parent) {
+            visitFilesOfRoot(parent, directory, (file, key) -> {
+                if (!earlier.contains(key)) {
+                    file.setGroup(original.group());
+                    file.setOwner(original.owner());
                 }
-            }
-        } catch (IOException failure) {
+            });
+        } catch (IOException | DirectoryIteratorException failure) {
             throw new ComponentException(
-                    "cannot give the new files to the directory's owner (" + failure + "); run: chown -R " + user + ":"
-                            + group + " " + directory,
+                    "cannot give the new files in " + directory + " to "
+                            + original.owner().getName() + ": " + failure,
                     failure);
         }
     }
 
-    private Set<Path> filesOfRoot() throws IOException {
-        Set<Path> found = new HashSet<>();
-        if (Files.notExists(directory)) {
-            return found;
+    private static void visitFilesOfRoot(SecureDirectoryStream<Path> parent, Path entry, Visitor visitor)
+            throws IOException {
+        PosixFileAttributeView file = view(parent, entry);
+        PosixFileAttributes attributes;
+        try {
+            attributes = file.readAttributes();
+        } catch (NoSuchFileException deleted) {
+            return;
         }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.toList()) {
-                if (ROOT.equals(Files.getAttribute(file, USER, NOFOLLOW_LINKS))) {
-                    found.add(file);
+        if (attributes.isDirectory()) {
+            try (SecureDirectoryStream<Path> children =
+                    parent.newDirectoryStream(entry.getFileName(), NOFOLLOW_LINKS)) {
+                for (Path child : children) {
+                    visitFilesOfRoot(children, child, visitor);
                 }
             }
-        } catch (UncheckedIOException failure) {
-            throw failure.getCause();
         }
-        return found;
+        if ((attributes.isDirectory() || attributes.isRegularFile())
+                && ROOT.equals(attributes.owner().getName())) {
+            visitor.visit(file, attributes.fileKey());
+        }
     }
 
-    private static Object inode(Path file) throws IOException {
-        return Files.getAttribute(file, "unix:ino", NOFOLLOW_LINKS);
+    private static PosixFileAttributeView view(SecureDirectoryStream<Path> parent, Path entry) {
+        return parent.getFileAttributeView(entry.getFileName(), PosixFileAttributeView.class, NOFOLLOW_LINKS);
     }
 }

@@ -7,6 +7,7 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,7 @@ final class AuditLog implements AutoCloseable {
             }
             // Not a VolumeFile: the path may be a pipe, or a file that logrotate truncates.
             return new AuditLog(path, FileChannel.open(path, StandardOpenOption.APPEND), runtime);
-        } catch (IOException failure) {
+        } catch (IOException | UncheckedIOException failure) {
             throw new ComponentException("cannot write the audit log " + path + " (--audit-log): " + failure, failure);
         }
     }

@@ -2,6 +2,7 @@ package io.kvorum.spi.volume;
 
 import io.kvorum.spi.Experimental;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -116,7 +117,12 @@ public final class Volumes {
     /** Creates a directory and its parents unless they exist, and makes their names durable, except in an unreadable parent. */
     public static void createDirectoryDurably(Volume volume, Path directory) throws IOException {
         Path parent = parent(directory);
-        boolean existed = volume.isDirectory(directory);
+        boolean existed;
+        try {
+            existed = volume.isDirectory(directory);
+        } catch (UncheckedIOException inaccessible) {
+            throw inaccessible.getCause();
+        }
         if (!existed && !parent.equals(directory)) {
             createDirectoryDurably(volume, parent);
             volume.createDirectory(directory);

@@ -4,11 +4,14 @@ import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.storage.StorageCorruptionException;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.storage.mapdb.page.Page;
 import io.kvorum.storage.mapdb.value.ValueScrub;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares the data file and then the value files with their checksums, a little each second and from the front again at the end. Rows that nobody
@@ -63,7 +66,14 @@ final class Scrub {
         try (Reading reading = present.get()) {
             look(reading);
         } catch (StorageException over) {
-            // Closed, or unusable: whoever found damage, this included, has told of it
+            if (over instanceof StorageCorruptionException || !(over.getCause() instanceof IOException)) {
+                return; // closed, or unusable: whoever found damage, this included, has told of it
+            }
+            LoggerFactory.getLogger(Scrub.class)
+                    .warn("the scrub has failed, and starts again later: {}", over.getMessage());
+            values = new ValueScrub();
+            next = 0;
+            timer = runtime.schedule(lane, ROUND_PAUSE, this::turn);
             return;
         }
         start();

@@ -123,7 +123,7 @@ public final class DataDirectory implements AutoCloseable {
             if (!Files.isWritable(directory)) {
                 throw new IOException(directory + " is read-only");
             }
-        } catch (IOException | UncheckedIOException failure) {
+        } catch (IOException failure) {
             throw new ComponentException("cannot write to WAL directory: " + failure, failure);
         }
     }

@@ -109,7 +109,7 @@ final class DirectoryStore implements ObjectStore {
     }
 
     private void createDirectory(Path directory) throws IOException {
-        if (!volume.isDirectory(directory)) {
+        if (!Files.isDirectory(directory)) {
             Volumes.createDirectoryDurably(volume, directory);
         }
     }

@@ -6,6 +6,7 @@ import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
 import io.kvorum.server.config.source.ConfigurationException;
 import io.kvorum.server.plugin.InstalledPlugins;
+import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
 import io.kvorum.server.preparation.Training;
 import io.kvorum.server.wiring.Node;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -68,12 +70,7 @@ final class PrepareCommand {
         List<String> flags = new ArrayList<>();
         settings.forEach((name, value) -> flags.add("--" + name + "=" + value));
         given.forEach(setting -> flags.add(setting.replaceFirst("^-{0,2}", "--")));
-        // Another transport would listen on its real port, and would not understand the training's requests.
-        String transports = WarmUpPlugins.transports(configure(flags).parts().all());
-        if (transports.isEmpty()) {
-            throw new ComponentException("prepare needs one of the client transports grpc, grpc-direct and http");
-        }
-        flags.add("--" + Port.CLIENT_TRANSPORT.flag() + "=" + transports);
+        String transports = keepBuiltInTransports(flags);
         Configuration configuration = configure(flags);
         new EndingSignal().remember();
         try (Node member =
@@ -85,6 +82,32 @@ final class PrepareCommand {
             trainCluster(directory, transports);
         }
         Kvorum.deleteTree(directory);
+    }
+
+    /**
+     * Changes the flags, because another transport would listen on its real port and would not understand the training's requests. A
+     * build that replaces the gRPC transport keeps its selection.
+     *
+     * @return the transports that remain
+     */
+    private static String keepBuiltInTransports(List<String> flags) {
+        List<Part> selected = configure(flags).parts().all().stream()
+                .filter(part -> part.port() == Port.CLIENT_TRANSPORT)
+                .toList();
+        String builtIn = WarmUpPlugins.transports(selected);
+        if (!builtIn.startsWith("grpc")) {
+            return selected.stream().map(Part::name).collect(Collectors.joining(","));
+        }
+        for (Part part : selected) {
+            if (!List.of(builtIn.split(",")).contains(part.name())) {
+                part.factory()
+                        .configKeys()
+                        .forEach(key ->
+                                flags.removeIf(flag -> flag.split("=", 2)[0].equals("--" + part.settingName(key))));
+            }
+        }
+        flags.add("--" + Port.CLIENT_TRANSPORT.flag() + "=" + builtIn);
+        return builtIn;
     }
 
     private static Configuration configure(List<String> flags) {

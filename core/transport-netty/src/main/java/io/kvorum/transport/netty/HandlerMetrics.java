@@ -21,7 +21,8 @@ final class HandlerMetrics {
     }
 
     <R> Reply<R> counting(RequestContext context, Object request, Reply<R> reply) {
-        Optional<MethodMetrics> method = methods.computeIfAbsent(request.getClass(), this::find);
+        Optional<MethodMetrics> method =
+                request == null ? Optional.empty() : methods.computeIfAbsent(request.getClass(), this::find);
         if (method.isEmpty()) {
             return reply;
         }

@@ -18,6 +18,7 @@ import io.kvorum.api.error.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -123,7 +124,7 @@ final class FailingProxy implements AutoCloseable {
         @Override
         public void onMessage(Empty request) {
             if (incoming.getMethodDescriptor().getFullMethodName().endsWith("/Watch")) {
-                watchRequests.add(request.toByteString().toStringUtf8());
+                watchRequests.add(new String(request.toByteArray(), StandardCharsets.ISO_8859_1));
             }
             unlessEnded(() -> outgoing.sendMessage(request));
         }

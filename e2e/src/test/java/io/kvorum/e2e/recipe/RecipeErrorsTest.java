@@ -21,7 +21,6 @@ import io.kvorum.testing.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,8 +126,9 @@ final class RecipeErrorsTest {
         Candidacy candidacy = election.join("one", term -> {}, () -> {});
         Await.until(() -> "the first election", candidacy::isLeader);
         long firstTerm = candidacy.leadership().orElseThrow().fencingToken();
-        AtomicReference<Optional<Long>> observed = new AtomicReference<>(Optional.empty());
-        Subscription observer = election.observe(leader -> observed.set(leader.map(Leader::fencingToken)));
+        AtomicLong observed = new AtomicLong();
+        Subscription observer = election.observe(
+                leader -> observed.set(leader.map(Leader::fencingToken).orElse(0L)));
         return List.of(
                 new Running(
                         "the registration",
@@ -150,10 +150,7 @@ final class RecipeErrorsTest {
                 new Running(
                         "the observer",
                         observer.stopped(),
-                        () -> candidacy.stopped().isDone()
-                                || observed.get()
-                                        .filter(term -> term > firstTerm)
-                                        .isPresent()));
+                        () -> candidacy.stopped().isDone() || observed.get() > firstTerm));
     }
 
     private static List<Running> startWaiters(EtcdClient client, EtcdClient operator, FailingProxy proxy, String prefix)

@@ -40,10 +40,10 @@ public interface Volume {
     /** Opens a file. Throws {@link java.nio.file.NoSuchFileException} if the file is missing and the mode does not create it. */
     VolumeFile open(Path file, Mode mode) throws IOException;
 
-    /** @throws java.io.UncheckedIOException if that cannot be determined, for example without permission */
+    /** Throws {@link java.io.UncheckedIOException} if it cannot tell, for example without permission. */
     boolean exists(Path path);
 
-    /** @throws java.io.UncheckedIOException as {@link #exists} does */
+    /** Throws as {@link #exists} does. */
     boolean isDirectory(Path path);
 
     /** The sorted names in a directory; empty if the directory is missing. */

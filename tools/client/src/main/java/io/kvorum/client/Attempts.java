@@ -1,6 +1,7 @@
 package io.kvorum.client;
 
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The failed attempts of one call, or of opening one stream. A round has as many attempts as there are members, without pauses. Another
@@ -22,6 +24,7 @@ final class Attempts {
     private final Set<Member> triedInRound = new HashSet<>();
     private int failures;
     private boolean worthAnotherRound;
+    private @Nullable EtcdException tlsFailure;
 
     Attempts(Calls calls, boolean persistent) {
         this.calls = calls;
@@ -51,6 +54,9 @@ final class Attempts {
     boolean retryAfter(Member member, EtcdException failure, Deadline deadline) {
         int members = calls.memberCount();
         failures++;
+        if (failure.getCause() instanceof SSLException && failure.retry() == Retry.SAFE) {
+            tlsFailure = failure;
+        }
         if (Remedy.of(failure) == Remedy.REFUSED) {
             refusing.add(member);
             triedInRound.remove(member);
@@ -73,6 +79,11 @@ final class Attempts {
         failures += Math.floorMod(-failures, members);
         long pause = FIRST_PAUSE << Math.min(4, failures / members - 1);
         return again && deadline.left() > pause && calls.pause(pause);
+    }
+
+    /** A wrong certificate says more than that another endpoint is unreachable. */
+    EtcdException failureToReport(EtcdException last) {
+        return tlsFailure != null && last.code().isEmpty() && last.retry() == Retry.SAFE ? tlsFailure : last;
     }
 
     /** An election does not mean that the endpoint is unavailable, and certificates do not change within seconds. */

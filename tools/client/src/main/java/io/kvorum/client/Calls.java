@@ -181,7 +181,7 @@ final class Calls {
                 }
                 inDoubt = unknown ? failure : inDoubt;
                 if (!attempts.retryAfter(source.member(), failure, deadline)) {
-                    throw inDoubt != null ? inDoubt : isClosed() ? closedFailure() : failure;
+                    throw inDoubt != null ? inDoubt : isClosed() ? closedFailure() : attempts.failureToReport(failure);
                 }
             }
         }
@@ -273,7 +273,7 @@ final class Calls {
                 }
                 member.warnIfUnreachable();
                 if (!Attempts.isRetryable(failure, limit) || !attempts.retryAfter(member, failure, limit)) {
-                    throw isClosed() ? closedFailure() : failure;
+                    throw isClosed() ? closedFailure() : attempts.failureToReport(failure);
                 }
             }
         }

@@ -18,6 +18,8 @@ import io.kvorum.client.http2.Http2Connection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -136,6 +138,23 @@ final class EndpointStatesTest {
 
             serving(healthy);
             assertThat(group.next().getCreated()).isTrue();
+        }
+    }
+
+    @Test
+    void anUnreachableEndpointDoesNotHideATlsFailure() throws IOException {
+        troubled.close();
+        try (ServerSocket plain = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                EtcdClient client = to("https://127.0.0.1:" + plain.getLocalPort(), troubled.endpoint())
+                        .persistent(false)
+                        .build()) {
+            CompletableFuture<Long> put = client.async(() -> client.put("key", "value"));
+            try (Socket accepted = plain.accept()) {
+                accepted.getOutputStream()
+                        .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+                assertThatThrownBy(put::join).hasMessageContaining("https://127.0.0.1:" + plain.getLocalPort());
+            }
         }
     }
 

@@ -99,7 +99,8 @@ final class Core {
         this.timeouts = new TimeoutReasons(config, runtime.clock(), leader, state.cluster(), peers);
         this.memory = new StateMemory(
                 state, new StateMemory.Limit(self, config.limits().stateMemoryBytes()), runtime.metrics());
-        this.progress = new ProgressMonitor(config, runtime, applyLane, state.cluster(), leader, peers, memory);
+        this.progress =
+                new ProgressMonitor(config, runtime, applyLane, state.cluster(), leader::isKnown, peers, memory);
         this.streams = new LeaderStreams(progress::condition);
         this.proposals = new Proposals(
                 config,

@@ -2,7 +2,6 @@ package io.kvorum.engine.progress;
 
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.kvorumpb.MemberProgress;
-import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.progress.Condition.Fitness;
@@ -49,7 +48,7 @@ public final class ProgressMonitor implements Component {
     private final MemberId self;
     private final NodeRuntime runtime;
     private final ClusterState cluster;
-    private final KnownLeader leader;
+    private final BooleanSupplier leaderKnown;
     private final Succession succession;
     private final long leaderlessTicksMax;
     private final StateMemory memory;
@@ -91,13 +90,13 @@ public final class ProgressMonitor implements Component {
             NodeRuntime runtime,
             Lane applyLane,
             ClusterState cluster,
-            KnownLeader leader,
+            BooleanSupplier leaderKnown,
             PeerTransport transport,
             StateMemory memory) {
         this.self = config.member().id();
         this.runtime = runtime;
         this.cluster = cluster;
-        this.leader = leader;
+        this.leaderKnown = leaderKnown;
         this.memory = memory;
         this.lane = runtime.lane("progress", 4);
         this.interval = Duration.ofMillis(Math.max(
@@ -203,7 +202,7 @@ public final class ProgressMonitor implements Component {
         boolean storageFull = sources.storageLacksSpace().getAsBoolean();
         long applied = sources.appliedIndex().getAsLong();
         long applySteps = sources.applySteps().getAsLong();
-        boolean behind = leader.isKnown()
+        boolean behind = leaderKnown.getAsBoolean()
                 && ranking.stream()
                         .anyMatch(peer -> peer.fitness() == Fitness.FIT
                                 && peers.of(peer.id()).getAppliedIndex() > applied);
@@ -213,7 +212,7 @@ public final class ProgressMonitor implements Component {
         apply.tick(Long.MAX_VALUE, probes.finished() + applySteps);
         probe.raise();
         catchUp.tick(behind ? Long.MAX_VALUE : 0, applied + applySteps);
-        leaderlessTicks = leader.isKnown() ? 0 : leaderlessTicks + 1;
+        leaderlessTicks = leaderKnown.getAsBoolean() ? 0 : leaderlessTicks + 1;
         spacelessTicks = log.lacksSpace() ? spacelessTicks + 1 : 0;
         if (sync.isSlow() || apply.isSlow() || flush.isSlow() || log.lacksSpace() || storageFull) {
             slowUntil = ticks + SLOW_TICKS;

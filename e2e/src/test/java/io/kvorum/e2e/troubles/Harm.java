@@ -1,7 +1,7 @@
 package io.kvorum.e2e.troubles;
 
 /**
- * What a trouble did to applications.
+ * The applications' losses and longest pause during one fault.
  *
  * @param longestPauseMillis the longest time from a request's first attempt to its success
  */

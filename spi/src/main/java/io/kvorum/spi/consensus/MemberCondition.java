@@ -5,7 +5,7 @@ import io.kvorum.spi.MemberId;
 import java.util.List;
 
 /**
- * What the server has concluded from the progress of this member and its peers. It can be outdated or wrong, so safety must not depend on
+ * The failure detector's view of this member and its peers. It can be outdated or wrong, so safety must not depend on
  * it.
  *
  * @param logStalled whether the log has completed no sync for an election timeout, and for at least one second; see {@link LogProgress}

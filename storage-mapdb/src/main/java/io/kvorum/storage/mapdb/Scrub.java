@@ -67,7 +67,7 @@ final class Scrub {
             look(reading);
         } catch (StorageException over) {
             if (over instanceof StorageCorruptionException || !(over.getCause() instanceof IOException)) {
-                return; // closed, or unusable: whoever found damage, this included, has told of it
+                return; // The storage is closed or has failed; corruption is reported where it is found.
             }
             LoggerFactory.getLogger(Scrub.class)
                     .warn("the scrub has failed, and starts again later: {}", over.getMessage());

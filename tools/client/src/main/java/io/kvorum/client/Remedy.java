@@ -6,7 +6,7 @@ import io.kvorum.client.error.EtcdException;
 import java.util.Optional;
 
 /**
- * What helps after an error: the one table that calls, streams and recipes follow. Whether a write may be repeated is a separate
+ * The retry policy for each error: the one table that calls, streams and recipes follow. Whether a write may be repeated is a separate
  * question, which {@link EtcdException#retry()} answers.
  */
 enum Remedy {

@@ -372,7 +372,7 @@ public final class Proposals implements Component {
         }
     }
 
-    /** Nobody has got the command, so it may be proposed again as soon as somebody leads (R58) who has space for it. */
+    /** No leader has accepted the command, so it is safe to propose it again once there is one with log space (R58). */
     private void park(long id, ErrorCode timeoutError) {
         Pending<?, ?> pending = table.peek(id);
         if (pending != null) {

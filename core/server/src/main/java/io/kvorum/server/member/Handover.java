@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * A leader that stops transfers its leadership (C82), so that clients need not wait for an election. What fails here is only logged. Blocks.
+ * Transfers leadership at shutdown (C82), so that clients need not wait for an election. Failures are only logged. Blocks.
  *
  * @param successors the other voters, best first
  * @param limit how long it may take

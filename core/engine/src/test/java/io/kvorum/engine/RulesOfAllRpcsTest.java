@@ -97,7 +97,9 @@ final class RulesOfAllRpcsTest {
 
         letMemberTwoLag();
 
-        for (StreamAnswers<?> stream : List.of(requiring, call(2, rpc, REQUIRES_LEADER))) {
+        StreamAnswers<?> later = call(2, rpc, REQUIRES_LEADER);
+        world.run(Duration.ofMillis(500));
+        for (StreamAnswers<?> stream : List.of(requiring, later)) {
             assertThat(stream.failure).hasMessageContaining("not keeping up with its cluster");
             assertThat(stream.failure.status()).isEqualTo(StatusCode.UNAVAILABLE);
         }

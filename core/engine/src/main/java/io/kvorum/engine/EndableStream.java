@@ -21,6 +21,8 @@ final class EndableStream<A> implements RequestContext, Sink<A> {
     /** Written under this object's lock, so that the end follows the last element. */
     private volatile boolean ended;
 
+    private long responses;
+
     /** @param onRelease runs when the stream is over, possibly more than once */
     EndableStream(RequestContext call, Sink<A> sink, Consumer<EndableStream<A>> onRelease) {
         this.call = call;
@@ -51,7 +53,13 @@ final class EndableStream<A> implements RequestContext, Sink<A> {
 
     @Override
     public synchronized boolean offer(A element) {
-        return !ended && sink.offer(element);
+        boolean accepted = !ended && sink.offer(element);
+        responses += accepted ? 1 : 0;
+        return accepted;
+    }
+
+    synchronized long responses() {
+        return responses;
     }
 
     @Override

@@ -24,6 +24,7 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     private final StreamBacklog backlog;
     private volatile Runnable demandSignal = () -> {};
     private volatile Runnable closeAction = () -> {};
+    private volatile long requests;
     /** Set when all that was kept has been said. */
     private volatile ClientStream<Q> begun;
 
@@ -42,6 +43,11 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     /** Sets what {@link #close} does besides. Before the transport gets this stream. */
     final void onClose(Runnable action) {
         closeAction = action;
+    }
+
+    /** The number of requests received so far. Any thread. */
+    final long requests() {
+        return requests;
     }
 
     /** Goes on with the stream itself. Once. */
@@ -72,7 +78,9 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     }
 
     @Override
+    @SuppressWarnings("NonAtomicVolatileUpdate") // a stream's requests arrive one at a time
     public final void request(Q request) {
+        requests++;
         ClientStream<Q> stream = begun;
         if (stream == null) {
             stream = hold(request);

@@ -100,7 +100,7 @@ final class LeaseService implements Lease {
 
     @Override
     public KeepAliveStream keepAlive(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
-        return calls.streams().bothWays(context, sink, this::admitRenewals);
+        return calls.streams().forwarded(context, sink, this::admitRenewals);
     }
 
     private HeldRenewals admitRenewals(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {

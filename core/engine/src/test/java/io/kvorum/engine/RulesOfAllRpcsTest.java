@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import io.kvorum.api.KeepAliveStream;
 import io.kvorum.api.Kv;
 import io.kvorum.api.Lease;
 import io.kvorum.api.Lock;
@@ -13,6 +14,8 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.rpc.EtcdRpcs;
@@ -104,6 +107,29 @@ final class RulesOfAllRpcsTest {
             assertThat(stream.failure.status()).isEqualTo(StatusCode.UNAVAILABLE);
         }
         assertThat(other.failure).isNull();
+    }
+
+    @Test
+    void aLaggingMemberGoesOnForwardingRenewals() {
+        LeaseKeepAliveRequest renewal =
+                LeaseKeepAliveRequest.newBuilder().setID(1).build();
+        Lease leases = world.node(2).service(Lease.class);
+        StreamAnswers<LeaseKeepAliveResponse> earlier = new StreamAnswers<>();
+        StreamAnswers<LeaseKeepAliveResponse> later = new StreamAnswers<>();
+        KeepAliveStream earlierStream = leases.keepAlive(REQUIRES_LEADER, earlier);
+        letMemberTwoLag();
+        KeepAliveStream laterStream = leases.keepAlive(REQUIRES_LEADER, later);
+
+        for (int i = 0; i < 20; i++) {
+            earlierStream.request(renewal);
+            laterStream.request(renewal);
+            world.run(Duration.ofMillis(100));
+        }
+
+        for (StreamAnswers<LeaseKeepAliveResponse> stream : List.of(earlier, later)) {
+            assertThat(stream.failure).isNull();
+            assertThat(stream.elements).hasSize(20).allMatch(response -> response.getTTL() == 1_000);
+        }
     }
 
     @Test

@@ -216,6 +216,8 @@ public final class Applier implements ReplicatedStateMachine {
         membershipContexts.forEach(components::onMembershipApplied);
         membershipContexts.clear();
         components.onApplied(turn.changes());
+        // Otherwise an idle member would keep its last batch.
+        turn.clear();
         int count = (int) (state.publishedIndex() - before);
         proposals.onTermApplied(entries.get(count - 1).term());
         meters.end(begun, count, state.publishedIndex());

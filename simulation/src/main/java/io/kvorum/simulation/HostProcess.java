@@ -75,7 +75,10 @@ final class HostProcess implements Admission, MemberRunner {
     }
 
     void start() {
-        host.setManual(false);
+        // Founders need the same flags: one with --auto-rejoin waits for ever beside one that has founded without it.
+        if (world.hadLeader()) {
+            host.setManual(false);
+        }
         lifeCycle.start().thenAccept(stop -> later(() -> exit(stop)));
     }
 
@@ -225,6 +228,7 @@ final class HostProcess implements Admission, MemberRunner {
     @Override
     public CompletionStage<Stop> run(Bootstrap bootstrap) {
         boolean admitted = bootstrap instanceof Bootstrap.New || bootstrap instanceof Bootstrap.Join;
+        host.setManual(false);
         CompletableFuture<Stop> stop = new CompletableFuture<>();
         if (directory.isReplaced()) {
             return CompletableFuture.completedFuture(Mounts.replaced());

@@ -170,6 +170,10 @@ final class Follower extends Role {
     }
 
     private void learnCommit(MemberId from, long index) {
+        // A leader that does not know of this member's removal still needs it for a quorum.
+        if (index >= member.heldIndex() && member.isLed()) {
+            member.releaseHeld();
+        }
         if (index > member.log().commit() && !member.newcomers().isVisitor(from)) {
             transitions.commitTo(index);
         }
@@ -187,7 +191,6 @@ final class Follower extends Role {
         timer.reset();
         if (member.isLed()) {
             member.led();
-            member.releaseHeld();
         }
     }
 

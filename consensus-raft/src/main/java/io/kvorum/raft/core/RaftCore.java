@@ -56,6 +56,11 @@ public final class RaftCore extends Protocol implements Transitions {
     private RaftCore(MemberState member) {
         super(member);
         this.member = member;
+        if (member.majority().size() == 1 && membership().removed().contains(member.self())) {
+            // It may have crashed before the last voter learned of the removal, and that one cannot be elected without
+            // it.
+            member.holdBack(member.membershipIndex());
+        }
         Follower follower = new Follower(member, this);
         if (member.settings().electionTickAdvance()) {
             follower.advanceTimer();

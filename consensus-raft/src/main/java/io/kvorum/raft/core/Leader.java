@@ -125,7 +125,7 @@ final class Leader extends Role {
         // Two changes that overlap, or one by a leader that does not know what is committed, could make two majorities
         // that do not overlap. Whoever stores a change must store with it that the one before is committed, which the
         // leader can tell only when it has stored that itself.
-        if (member.log().hasOpenMembership() || member.tellableCommit() < member.membershipIndex()) {
+        if (isChangingMembers()) {
             return Optional.of(new ProposalFailure.Dropped("another membership change is in progress"));
         }
         if (!member.hasCommittedInTerm()) {
@@ -139,6 +139,10 @@ final class Leader extends Role {
         MembershipRecord after = new MembershipRecord(MembershipTransition.apply(member.membership(), change), context);
         member.append(LogEntry.Kind.MEMBERSHIP, after.encode());
         return Optional.empty();
+    }
+
+    private boolean isChangingMembers() {
+        return member.log().hasOpenMembership() || member.tellableCommit() < member.membershipIndex();
     }
 
     @Override
@@ -168,7 +172,20 @@ final class Leader extends Role {
 
     @Override
     public void onReadIndexRequest(MemberId from, PeerMessage.ReadIndexRequest request) {
-        reads.add(Optional.of(from), request.requestId());
+        // The request was sent in this term and after its reads began, so it confirms the term as a response to a
+        // heartbeat would.
+        boolean confirmed = member.majority().pass(voter -> voter.equals(member.self()) || voter.equals(from));
+        if (confirmed && member.hasCommittedInTerm() && !leaving && !isChangingMembers()) {
+            member.outbox()
+                    .send(
+                            from,
+                            new PeerMessage.ReadIndexResponse(
+                                    member.term(),
+                                    request.requestId(),
+                                    member.log().commit()));
+        } else {
+            reads.add(Optional.of(from), request.requestId());
+        }
     }
 
     @Override

@@ -11,12 +11,15 @@ import io.kvorum.spi.consensus.ProposalKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /** Forwards proposals and reads to the leader of one term (CON-8), or fails them while no leader is known. */
 public final class Forwarder {
     private final Replica member;
-    private final TreeSet<Long> openReads = new TreeSet<>();
+
+    /** By request ID, whether each was open at the last tick. */
+    private final TreeMap<Long, Boolean> openReads = new TreeMap<>();
+
     private List<ForwardedCommand> forwards = new ArrayList<>();
     private long firstForward;
     private long forwardBytes;
@@ -25,9 +28,14 @@ public final class Forwarder {
         this.member = member;
     }
 
-    /** Repeats the open reads, because requests and responses may be lost. */
+    /** Repeats the reads that have been open for a whole tick, because requests and responses may be lost. */
     public void tick() {
-        member.leader().ifPresent(leader -> openReads.forEach(id -> askForIndex(leader, id)));
+        openReads.replaceAll((id, old) -> {
+            if (old) {
+                member.leader().ifPresent(leader -> askForIndex(leader, id));
+            }
+            return true;
+        });
     }
 
     public ProposalOutcome propose(Bytes command, ProposalKind kind) {
@@ -70,7 +78,7 @@ public final class Forwarder {
             member.outbox().failRead(requestId);
             return;
         }
-        openReads.add(requestId);
+        openReads.put(requestId, false);
         askForIndex(member.leader().get(), requestId);
     }
 
@@ -79,14 +87,14 @@ public final class Forwarder {
     }
 
     public void onReadIndexResponse(MemberId from, PeerMessage.ReadIndexResponse response) {
-        if (member.leader().equals(Optional.of(from)) && openReads.remove(response.requestId())) {
+        if (member.leader().equals(Optional.of(from)) && openReads.remove(response.requestId()) != null) {
             member.outbox().answerRead(response.requestId(), response.index());
         }
     }
 
     /** Fails the open reads and the unsent commands. Call it, and discard this object, before the term or the leader changes. */
     public void abandon() {
-        openReads.forEach(member.outbox()::failRead);
+        openReads.keySet().forEach(member.outbox()::failRead);
         if (!forwards.isEmpty()) {
             member.outbox()
                     .refuseForward(new RefusedForward(

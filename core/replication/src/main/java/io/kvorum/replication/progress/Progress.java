@@ -20,6 +20,8 @@ public final class Progress {
     private long ackedRound;
     private long askedRound;
     private long askedCommit;
+    private long askedIndex;
+    private long overtakenIndex;
     private long knownCommit;
     private boolean probeSent;
     private boolean fetching;
@@ -87,6 +89,7 @@ public final class Progress {
         if (askedRound <= ackedRound) {
             askedRound = round;
             askedCommit = commit;
+            askedIndex = next - 1;
         }
     }
 
@@ -94,7 +97,13 @@ public final class Progress {
         ackedRound = Math.max(ackedRound, round);
         if (ackedRound >= askedRound) {
             knownCommit = Math.max(knownCommit, askedCommit);
+            overtakenIndex = askedIndex;
         }
+    }
+
+    /** Whether it has responded to a heartbeat, but not to entries that were sent before it. Later entries may just be in flight. */
+    public boolean mayHaveLostEntries() {
+        return state == State.REPLICATE && match < Math.min(overtakenIndex, next - 1);
     }
 
     /** A commit index that it has certainly heard of. */

@@ -188,8 +188,7 @@ public abstract class Replicator {
     /** Something may have been lost: a message that makes the follower say what it has. */
     private void probe(MemberId follower, Progress progress) {
         progress.allowProbe();
-        boolean unanswered = progress.state() == Progress.State.REPLICATE && progress.match() + 1 < progress.next();
-        if (unanswered && !sendsSnapshot(follower, progress)) {
+        if (progress.mayHaveLostEntries() && !sendsSnapshot(follower, progress)) {
             sendEntries(follower, progress, List.of());
         }
     }

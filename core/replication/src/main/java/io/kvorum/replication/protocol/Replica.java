@@ -20,11 +20,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The state of one member in any protocol. The driver persists the term, the vote and the log as they change, and sends the outbox's
- * promises only after that.
+ * The state of one member in any protocol. The driver persists the term, the vote, the {@linkplain #setDurableValue durable value} and
+ * the log as they change, and sends the outbox's promises only after that.
  */
 @Experimental
 public class Replica {
+    /** The size limit of the durable value, which is written with every batch of entries. */
+    public static final int DURABLE_VALUE_BYTES_MAX = 1024;
+
     private final Limits limits;
     private final RandomGenerator random;
     private final MemberId self;
@@ -35,6 +38,7 @@ public class Replica {
     private long membershipIndex;
     private long term;
     private Optional<MemberId> vote;
+    private Bytes durableValue;
     private Optional<MemberId> leader = Optional.empty();
     private Optional<MemberId> leaderBefore = Optional.empty();
     private long forwardSequence;
@@ -51,6 +55,7 @@ public class Replica {
         this.log = new ReplicaLog(recovered);
         this.term = recovered.hardState().term();
         this.vote = recovered.hardState().vote();
+        this.durableValue = recovered.hardState().value();
         this.membership = recovered.membership();
         this.membershipIndex = recovered.appliedIndex();
     }
@@ -103,6 +108,26 @@ public class Replica {
                     "a second vote in term " + term + ": " + vote.get() + ", then " + candidate);
         }
         vote = Optional.of(candidate);
+    }
+
+    /** The value that was last set, or recovered at startup; empty at first. */
+    public Bytes durableValue() {
+        return durableValue;
+    }
+
+    /**
+     * Sets a value that survives restarts, term changes and snapshots, and is not replicated. Like a vote, it is synced before later
+     * promises are sent. A crash can keep the value and lose entries that were appended before it but not synced. So set a value that
+     * describes entries only when {@code log().stored()} covers them.
+     *
+     * @throws IllegalArgumentException if it is longer than {@link #DURABLE_VALUE_BYTES_MAX}
+     */
+    public void setDurableValue(Bytes value) {
+        if (value.length() > DURABLE_VALUE_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "the durable value has " + value.length() + " bytes, but the limit is " + DURABLE_VALUE_BYTES_MAX);
+        }
+        durableValue = value;
     }
 
     public void setLeader(Optional<MemberId> newLeader) {
@@ -159,7 +184,7 @@ public class Replica {
     }
 
     HardState hardState() {
-        return new HardState(term, vote, log.commit());
+        return new HardState(term, vote, log.commit(), durableValue);
     }
 
     /** Lets committed membership entries take effect; whether there was one. */

@@ -199,7 +199,7 @@ public final class LogReplay implements RecordVisitor {
             return hardState;
         }
         long term = Math.max(reachableTerm, index.terms().lastTerm()) + ELECTIONS_SKIPPED;
-        return new HardState(term, Optional.empty(), hardState.commit());
+        return new HardState(term, Optional.empty(), hardState.commit(), hardState.value());
     }
 
     /**
@@ -275,7 +275,10 @@ public final class LogReplay implements RecordVisitor {
         boolean heardOfState = known.term() >= applied.term();
         return new RecoveredState(
                 new HardState(
-                        Math.max(known.term(), applied.term()), heardOfState ? known.vote() : Optional.empty(), commit),
+                        Math.max(known.term(), applied.term()),
+                        heardOfState ? known.vote() : Optional.empty(),
+                        commit,
+                        known.value()),
                 copyOf(index.terms()),
                 List.copyOf(entries),
                 backlogEnd.index(),

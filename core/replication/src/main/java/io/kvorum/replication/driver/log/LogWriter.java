@@ -259,8 +259,7 @@ public final class LogWriter {
     }
 
     private long appendHardState(long commit) {
-        HardState next =
-                new HardState(batch.hardState().term(), batch.hardState().vote(), commit);
+        HardState next = batch.hardState().withCommit(commit);
         long lsn = append(LogRecords.HARD_STATE, LogRecords.encode(next), Bytes.EMPTY);
         hardState = next;
         hardStateLsn = lsn;

@@ -1,6 +1,7 @@
 package io.kvorum.replication.driver.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.replication.driver.status.DriverMetrics;
 import io.kvorum.replication.driver.status.DriverStatus;
@@ -11,6 +12,7 @@ import io.kvorum.replication.membership.MembershipRecord;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.Membership;
@@ -24,8 +26,10 @@ import io.kvorum.tck.sim.disk.DiskObserver;
 import io.kvorum.tck.sim.disk.DiskStep;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
 import io.kvorum.tck.sim.disk.SimulatedWalFactory;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -124,6 +128,39 @@ final class LogWriterTest {
         writer.machineIsDurable(100);
         simulation.settle();
         assertThat(writer.releasedIndex()).isEqualTo(90);
+    }
+
+    @Test
+    void aProtocolsValueSurvivesTheTruncationOfTheLog() {
+        HardState withValue = new HardState(1, Optional.empty(), 900, Bytes.utf8("view 3"));
+        disk = new SimulatedDisk(simulation.random("disk"));
+        LogWriter writer = writer(newLife(), new LogReplay(AppliedState.NONE), () -> {});
+        writer.store(new StoreBatch(1, withValue, entries(1, 1, 900), Optional.empty()));
+        simulation.settle();
+        writer.machineIsDurable(900);
+        simulation.settle();
+        disk.crash(CrashLoss.ALL_UNSYNCED);
+
+        LogReplay replay = new LogReplay(new AppliedState(900, 1, Membership.EMPTY));
+        open(newLife(), replay);
+
+        assertThat(writer.releasedIndex()).isEqualTo(890);
+        assertThat(replay.recovered().hardState()).isEqualTo(withValue);
+    }
+
+    @Test
+    void theHardStateHasTheValueOnlyIfThereIsOne() {
+        String plain = "0000000000000002" + "0000000000000007" + "0000000000000003";
+        HardState withValue = new HardState(2, Optional.of(new MemberId(7)), 3, Bytes.utf8("v"));
+
+        assertThat(LogRecords.encode(state(2, 3)).toByteArray())
+                .isEqualTo(HexFormat.of().parseHex(plain));
+        assertThat(LogRecords.decodeHardState(ByteBuffer.wrap(HexFormat.of().parseHex(plain + "0176"))))
+                .isEqualTo(withValue);
+        assertThat(withValue.samePromises(state(2, 3))).isFalse();
+        assertThatThrownBy(() -> LogRecords.decodeHardState(
+                        ByteBuffer.wrap(HexFormat.of().parseHex(plain + "0276"))))
+                .isInstanceOf(NewerDataException.class);
     }
 
     private static HardState state(long term, long commit) {

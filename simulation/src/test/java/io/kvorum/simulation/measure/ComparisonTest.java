@@ -84,11 +84,25 @@ final class ComparisonTest {
                         "60.0 ms",
                         "120.0 ms",
                         "140.0 ms");
-        // Raft probes a follower that answers a heartbeat (every 100 ms) while an entry is unacknowledged.
-        double probes = (2.5 + 62 + 62 + 82) / 100;
+        // Raft probes a follower whose response to a heartbeat (every 100 ms) overtakes the sync of an entry.
+        double probes = 4 * 2.0 / 100;
         assertThat(comparison.rows().get(6).values().get(0)).hasValueCloseTo(4 * 3 + 2 * probes, within(0.2));
         assertThat(comparison.toMarkdown())
                 .containsPattern("\\| commit latency in west +\\| +122.0 ms \\| +122.0 ms \\|");
+    }
+
+    @Test
+    void aFollowerOfThreeReadsInOneRoundTrip() {
+        assertThat(cells(scenario("site a 1; site b 2; rtt a b 40 ms")))
+                .startsWith("40.0 ms", "80.0 ms", "40.0 ms", "40.0 ms");
+    }
+
+    @Test
+    void aSlowNetworkNeedsNoMoreMessages() {
+        Comparison.Row messages = Comparison.measure(scenario("site a 5; rtt a a 200 ms"), "raft", RAFT)
+                .get(2);
+
+        assertThat(messages.values().get(0)).hasValueCloseTo(12.0, within(0.5));
     }
 
     @Test

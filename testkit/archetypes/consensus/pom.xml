@@ -19,6 +19,6 @@
     <example.name>paxos</example.name>
     <example.prefix>Paxos</example.prefix>
     <example.sources>PaxosPlugin.java PaxosProtocol.java PaxosMessage.java Phase1.java Phase2.java Quorums.java</example.sources>
-    <example.tests>PaxosContractTest.java PaxosClusterContractTest.java PaxosSimulationTest.java</example.tests>
+    <example.tests>PaxosContractTest.java PaxosClusterContractTest.java PaxosSimulationTest.java PaxosFuzzTest.java</example.tests>
   </properties>
 </project>

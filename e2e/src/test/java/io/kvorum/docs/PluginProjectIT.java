@@ -51,7 +51,8 @@ final class PluginProjectIT {
         String output = build.run(
                 directory,
                 "test",
-                "-Dtest=*ContractTest",
+                "-Dkvorum.fuzz.seeds=200",
+                "-Dtest=*ContractTest,*FuzzTest",
                 "-Dmaven.test.failure.ignore",
                 "-DargLine=-XX:TieredStopAtLevel=1");
         outputs = Stream.of(output.split("Building mine ")).skip(1).toList();
@@ -115,7 +116,8 @@ final class PluginProjectIT {
                 .doesNotContain("TODO");
         assertThat(outputs.get(points.indexOf("consensus")))
                 .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyContractTest")
-                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyClusterContractTest");
+                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyClusterContractTest")
+                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyFuzzTest");
     }
 
     @Test
@@ -178,7 +180,7 @@ final class PluginProjectIT {
         Path project = project("consensus");
         String settings = "-Dcompare.settings=--consensus=mine --consensus-mine-phase2-quorum=1";
         assertThat(report(1, project, "--checks=simulation,protocol", settings, "-DskipTests", "-Dseeds=20"))
-                .contains("FAILED: these checks found a fault: simulation.", "mine on 3 members fails with seed");
+                .contains("FAILED: these checks found a fault: simulation.", "mine in the fuzzer fails with seed");
         assertThat(project.resolve("target/report.html")).content(UTF_8).contains("<svg", "Beside Raft");
     }
 

@@ -24,6 +24,7 @@ import io.kvorum.spi.export.Exporter;
 import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.wal.WalDecorator;
 import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
@@ -45,6 +46,7 @@ import java.util.function.Function;
  */
 public final class ClusterRun {
     private static final int USERS_ONE_IN = 4;
+    private static final int MINIMISING_RUNS_MAX = 60;
 
     private static final Duration HEALING_LIMIT = Duration.ofSeconds(60);
     /** Longest time in which a call that is under way ends, and the longest lease runs out. */
@@ -59,6 +61,8 @@ public final class ClusterRun {
     private final Coverage coverage = new Coverage();
     private final Trace trace;
     private final Violations violations;
+    private final SituationCounter situations;
+    private final Swarm swarm;
     private final Recorder recorder;
     private final Fleet fleet = new Fleet();
     private final Map<String, Function<ExporterContext, Exporter>> exporters = new TreeMap<>();
@@ -85,7 +89,9 @@ public final class ClusterRun {
         network = new SimulatedNetwork(simulation);
         shared = new SharedSystems(simulation, network);
         trace = new Trace(simulation);
-        violations = new Violations(trace::violation);
+        violations = new Violations(this::traceViolation);
+        situations = new SituationCounter(coverage, settings.members());
+        swarm = new Swarm(simulation.random("swarm"), settings);
         recorder = new Recorder(simulation::nanoseconds, violations, new CountedEvents());
         joinPolicy = SelfHealing.drawPolicy(simulation.random("join policy"));
         // The plan of a healing run decides on the founders; any other plan depends on the members' parts.
@@ -118,9 +124,39 @@ public final class ClusterRun {
                 trace);
         healing = settings.selfHealing() ? enableHealing(new Membership(founders, List.of())) : null;
         simulation.observeTasks((life, lane) -> look(life));
-        fleet.onEnd(node -> trace.setState(node.id(), TraceEvent.State.DOWN));
-        network.observe(channels.filter((from, to, channel, kind, payload) ->
-                trace.message(from, to, () -> describe(fleet.find(from), channel, kind, payload))));
+        fleet.onEnd(node -> {
+            trace.setState(node.id(), TraceEvent.State.DOWN);
+            situations.crashed(node.id());
+        });
+        network.observe(channels.filter(this::sent));
+    }
+
+    /**
+     * Runs a failing seed again, without the faults that its first violation does not need. That takes up to {@value #MINIMISING_RUNS_MAX}
+     * runs, so the parts must not keep state between runs.
+     *
+     * @return {@code failed} if the violation does not recur
+     */
+    public static Result minimise(long seed, SimulationSettings settings, Result failed) {
+        FaultPlan smallest = new Minimiser(seed, settings, MINIMISING_RUNS_MAX)
+                .minimise(
+                        new ClusterRun(seed, settings).plan, failed.violations().get(0));
+        Result again = new ClusterRun(seed, settings, smallest).run();
+        return again.violations().isEmpty() ? failed : again;
+    }
+
+    private void traceViolation(String line) {
+        trace.violation(line, violations.firstEntry());
+    }
+
+    private Runnable sent(MemberId from, MemberId to, String channel, MessageObserver.Kind kind, Bytes payload) {
+        Runnable arrived = trace.message(from, to, () -> describe(fleet.find(from), channel, kind, payload));
+        long term = situations.termOf(from);
+        faults.triggers().sent(from);
+        return () -> {
+            arrived.run();
+            situations.delivered(term, to);
+        };
     }
 
     private static String describe(SimulatedNode sender, String channel, MessageObserver.Kind kind, Bytes payload) {
@@ -207,7 +243,8 @@ public final class ClusterRun {
     }
 
     private SimulatedNode add(Member member, Bootstrap bootstrap) {
-        Parts parts = shared.connect(settings.partsOf(fleet.nodes().size()));
+        Parts parts =
+                shared.connect(swarm.withLimits(settings.partsOf(fleet.nodes().size())));
         SimulatedNode node = new SimulatedNode(simulation, network, parts, member, bootstrap, new Seams());
         if (settings.selfHealing()) {
             node.setJoinPolicy(joinPolicy);
@@ -233,12 +270,12 @@ public final class ClusterRun {
         if (settings.selfHealing()) {
             return HealingPlan.draw(simulation.random("faults"), settings);
         }
-        FaultPlan own = FaultPlan.draw(
+        FaultPlan own = swarm.vary(FaultPlan.draw(
                 simulation.random("faults"),
                 settings.members(),
                 settings.duration(),
                 settings.faultPause(),
-                changesMembers());
+                changesMembers()));
         return shared.faults().isEmpty()
                 ? own
                 : own.withShared(
@@ -393,6 +430,9 @@ public final class ClusterRun {
             trace.setState(
                     node.id(),
                     status.role() == ConsensusStatus.Role.LEADER ? TraceEvent.State.LEADING : TraceEvent.State.RUNNING);
+            trace.progress(node.id(), node.lives(), status);
+            situations.observe(node.id(), status.role(), status.term(), status.commitIndex(), status.lastIndex());
+            faults.triggers().observe(node.id(), status);
             recorder.look(node.id(), status);
             if (node.parts().raftFormats()
                     && life.metrics().count("kvorum_raft_messages_refused_total") > 0
@@ -447,7 +487,15 @@ public final class ClusterRun {
     private final class Seams implements NodeWatch {
         @Override
         public WalOpener watch(MemberId member, WalOpener wal) {
-            return fleet.find(member).parts().raftFormats() ? recorder.watchRaft(member, wal) : wal;
+            WalOpener traced = replay -> new WalDecorator(wal.open(replay)) {
+                @Override
+                public long sync() {
+                    long lsn = super.sync();
+                    trace.synced(member);
+                    return lsn;
+                }
+            };
+            return fleet.find(member).parts().raftFormats() ? recorder.watchRaft(member, traced) : traced;
         }
 
         @Override

@@ -74,6 +74,32 @@ sealed interface Fault {
         }
     }
 
+    /** The messages from and to a member are kept back, and arrive together at the end. */
+    record Hold(int member, Duration duration) implements OfMember {
+        @Override
+        public String name() {
+            return "members whose messages were held";
+        }
+    }
+
+    /** A member is cut off, all other links work again, and the others are told that it is gone. */
+    record Depose(int member, Duration duration) implements OfMember {
+        @Override
+        public String name() {
+            return "deposed members";
+        }
+    }
+
+    /** Each of the next occurrences of a cue is followed by a fault of its member, until {@code times} have happened. */
+    record Triggered(
+            FaultTriggers.Cue cue, int times, Duration delay, FaultTriggers.Reaction reaction, Duration duration)
+            implements Fault {
+        @Override
+        public String name() {
+            return "faults planned for a cue";
+        }
+    }
+
     /** The network loses, repeats and delays messages. */
     record Weather(double loss, double duplication, Duration delayMaximum, Duration duration) implements Fault {
         @Override

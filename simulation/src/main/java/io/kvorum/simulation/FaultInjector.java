@@ -1,5 +1,6 @@
 package io.kvorum.simulation;
 
+import io.kvorum.simulation.LastingFaults.Effect;
 import io.kvorum.simulation.diagram.TraceEvent;
 import io.kvorum.simulation.node.Fleet;
 import io.kvorum.simulation.node.SharedSystemFailure;
@@ -36,6 +37,8 @@ final class FaultInjector {
     private final Trace trace;
     private final MajorityLoss majority;
     private final RandomGenerator hints;
+    private final LastingFaults lasting;
+    private final FaultTriggers triggers;
     private SelfHealing healing;
     private Consumer<Duration> burst;
     private boolean over;
@@ -56,6 +59,16 @@ final class FaultInjector {
         this.trace = trace;
         this.majority = majority;
         this.hints = simulation.random("hints");
+        this.lasting = new LastingFaults(simulation);
+        this.triggers = new FaultTriggers(simulation, fleet, fault -> {
+            if (!over) {
+                inject(fault);
+            }
+        });
+    }
+
+    FaultTriggers triggers() {
+        return triggers;
     }
 
     /** Enables the faults of the healing scenario, and lets the hosts decide whether a member may start. */
@@ -97,6 +110,7 @@ final class FaultInjector {
     /** Ends all faults; whoever is down starts again. */
     void heal() {
         over = true;
+        lasting.forget();
         network.heal();
         shared.heal();
         clearWeather();
@@ -196,7 +210,13 @@ final class FaultInjector {
         if (apply(fault)) {
             coverage.count(fault.name());
             // A burst is load, and a planned crash counts among the crashes if it happens.
-            coverage.add("faults", fault instanceof Fault.Burst || fault instanceof Fault.CrashAtJoinStep ? 0 : 1);
+            coverage.add(
+                    "faults",
+                    fault instanceof Fault.Burst
+                                    || fault instanceof Fault.CrashAtJoinStep
+                                    || fault instanceof Fault.Triggered
+                            ? 0
+                            : 1);
             trace.fault(targets, "fault: " + fault.describe(target));
         }
     }
@@ -233,6 +253,13 @@ final class FaultInjector {
         } else if (fault instanceof Fault.Isolate isolation) {
             maybeHintGone(node(isolation.member()));
             return split(place(isolation.member()), isolation.duration());
+        } else if (fault instanceof Fault.Depose deposal) {
+            return depose(node(deposal.member()), deposal.duration());
+        } else if (fault instanceof Fault.Hold hold) {
+            return hold(node(hold.member()), hold.duration());
+        } else if (fault instanceof Fault.Triggered triggered) {
+            triggers.arm(triggered);
+            return true;
         } else if (fault instanceof Fault.Split split) {
             return split(split.groups(), split.duration());
         } else if (fault instanceof Fault.OneWay oneWay) {
@@ -312,13 +339,45 @@ final class FaultInjector {
     /** Half of the time, the others learn at once that a member is gone. For an isolated member that hint is wrong. */
     private void maybeHintGone(SimulatedNode gone) {
         if (gone != null && hints.nextBoolean()) {
-            for (SimulatedNode told : fleet.nodes()) {
-                if (told != gone) {
-                    simulation.after(
-                            Duration.ofNanos(hints.nextInt(5_000_000)), () -> network.hintGone(gone.id(), told.id()));
-                }
+            hintGone(gone);
+        }
+    }
+
+    private void hintGone(SimulatedNode gone) {
+        for (SimulatedNode told : fleet.nodes()) {
+            if (told != gone) {
+                simulation.after(
+                        Duration.ofNanos(hints.nextInt(5_000_000)), () -> network.hintGone(gone.id(), told.id()));
             }
         }
+    }
+
+    private boolean depose(SimulatedNode node, Duration duration) {
+        lasting.endAll(Effect.CUT);
+        hintGone(node);
+        return split(1 << fleet.nodes().indexOf(node), duration);
+    }
+
+    private boolean hold(SimulatedNode node, Duration duration) {
+        if (node == null) {
+            return false;
+        }
+        for (SimulatedNode other : fleet.nodes()) {
+            if (other != node) {
+                holdFor(node.id(), other.id(), duration);
+                holdFor(other.id(), node.id(), duration);
+            }
+        }
+        return true;
+    }
+
+    private void holdFor(MemberId from, MemberId to, Duration duration) {
+        lasting.add(
+                Effect.HOLD,
+                List.of(from, to),
+                duration,
+                () -> network.hold(from, to),
+                () -> network.release(from, to));
     }
 
     private boolean empty(SimulatedNode node, Duration down) {
@@ -394,15 +453,21 @@ final class FaultInjector {
     }
 
     private void cutFor(SimulatedNode from, SimulatedNode to, Duration duration) {
-        network.cut(from.id(), to.id());
-        simulation.after(duration, () -> network.restore(from.id(), to.id()));
+        lasting.add(
+                Effect.CUT,
+                List.of(from.id(), to.id()),
+                duration,
+                () -> network.cut(from.id(), to.id()),
+                () -> network.restore(from.id(), to.id()));
     }
 
     private boolean worsenWeather(Fault.Weather weather) {
-        network.setLoss(weather.loss());
-        network.setDuplication(weather.duplication());
-        network.setDelay(GOOD_DELAY_MINIMUM, weather.delayMaximum());
-        simulation.after(weather.duration(), this::clearWeather);
+        Runnable begin = () -> {
+            network.setLoss(weather.loss());
+            network.setDuplication(weather.duplication());
+            network.setDelay(GOOD_DELAY_MINIMUM, weather.delayMaximum());
+        };
+        lasting.add(Effect.WEATHER, network, weather.duration(), begin, this::clearWeather);
         return true;
     }
 
@@ -417,8 +482,7 @@ final class FaultInjector {
             return false;
         }
         SimulatedRuntime life = node.runtime();
-        life.pause();
-        simulation.after(duration, life::resume);
+        lasting.add(Effect.PAUSE, life, duration, life::pause, life::resume);
         return true;
     }
 
@@ -435,8 +499,12 @@ final class FaultInjector {
         int first = fault.member() == Fault.LEADER ? leaderPlace() : fault.member();
         for (int i = 0; first >= 0 && i < Math.min(fault.count(), fleet.nodes().size()); i++) {
             SimulatedNode node = node(first + i);
-            node.setSyncTime(fault.syncTime());
-            simulation.after(fault.duration(), () -> node.setSyncTime(Duration.ZERO));
+            lasting.add(
+                    Effect.SLOW_DISK,
+                    node,
+                    fault.duration(),
+                    () -> node.setSyncTime(fault.syncTime()),
+                    () -> node.setSyncTime(Duration.ZERO));
         }
         return first >= 0;
     }
@@ -470,8 +538,13 @@ final class FaultInjector {
         if (node == null || !node.isAlive()) {
             return false;
         }
-        node.disk().setCapacity(node.disk().used() + 100);
-        simulation.after(duration, () -> node.disk().setCapacity(Long.MAX_VALUE));
+        long capacity = node.disk().used() + 100;
+        lasting.add(
+                Effect.FULL_DISK,
+                node,
+                duration,
+                () -> node.disk().setCapacity(capacity),
+                () -> node.disk().setCapacity(Long.MAX_VALUE));
         return true;
     }
 

@@ -126,7 +126,7 @@ record FaultPlan(List<Event> events) {
         return milliseconds(random, 500, 4_000);
     }
 
-    private static Duration milliseconds(RandomGenerator random, int minimum, int maximum) {
+    static Duration milliseconds(RandomGenerator random, int minimum, int maximum) {
         return Duration.ofMillis(random.nextInt(minimum, maximum + 1));
     }
 

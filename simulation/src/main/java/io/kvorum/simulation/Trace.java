@@ -5,6 +5,7 @@ import io.kvorum.simulation.diagram.TraceEvent;
 import io.kvorum.simulation.diagram.TraceEvent.Kind;
 import io.kvorum.simulation.diagram.TraceEvent.State;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.tck.sim.Simulation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,12 +15,13 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The last events of a run. Of its many messages, it keeps those just before the first violation and the elections that preceded it. */
+/** The last events of a run. Of its many messages, it keeps those just before the first violation and the elections that preceded it, and the history of the entry that it concerns. */
 final class Trace {
     private static final int LINES_MAX = 400;
     private static final int LINES_IN_DIAGRAM = 30;
@@ -32,10 +34,12 @@ final class Trace {
     private final Deque<TraceEvent> recentMessages = new ArrayDeque<>();
     private final Deque<TraceEvent> keptMessages = new ArrayDeque<>();
     private final List<TraceEvent> faults = new ArrayList<>();
+    private final EntryHistory history = new EntryHistory(this::event);
     /** Copied on each change, because events refer to it. */
     private Map<MemberId, State> states = Map.of();
 
     private List<TraceEvent> untilViolation = List.of();
+    private List<TraceEvent> cause = List.of();
     private long count;
 
     Trace(Simulation simulation) {
@@ -63,10 +67,21 @@ final class Trace {
         add(lines, LINES_MAX, event(Kind.ELECTION, List.of(leader), () -> leader + " leads term " + term));
     }
 
-    void violation(String line) {
+    /** Called after each task of a member. */
+    void progress(MemberId member, int life, ConsensusStatus status) {
+        history.progress(member, life, status.lastIndex(), status.commitIndex());
+    }
+
+    void synced(MemberId member) {
+        history.synced(member);
+    }
+
+    /** @param entry the index of the entry that it concerns, if that is known */
+    void violation(String line, OptionalLong entry) {
         keepMessages(MESSAGES_BEFORE_VIOLATION);
         add(lines, LINES_MAX, event(Kind.VIOLATION, List.of(), () -> line));
         if (untilViolation.isEmpty()) {
+            cause = history.explain(entry, lines);
             untilViolation = withMessages(LINES_IN_DIAGRAM);
         }
     }
@@ -75,6 +90,7 @@ final class Trace {
     Runnable message(MemberId from, MemberId to, Supplier<String> text) {
         TraceEvent message = event(Kind.MESSAGE, List.of(from, to), text);
         add(recentMessages, MESSAGES_BEFORE_VIOLATION, message);
+        history.sent(message);
         return () -> message.arrival().compareAndSet(Long.MAX_VALUE, simulation.nanoseconds());
     }
 
@@ -103,11 +119,14 @@ final class Trace {
 
     private List<TraceEvent> withMessages(int lineCount) {
         List<TraceEvent> shown = last(lines, lineCount);
-        return Stream.concat(
+        return Stream.of(
                         shown.stream(),
+                        cause.stream(),
                         keptMessages.stream()
                                 .filter(message ->
                                         message.number() > shown.get(0).number()))
+                .flatMap(events -> events)
+                .distinct()
                 .sorted(Comparator.comparingLong(TraceEvent::number))
                 .toList();
     }

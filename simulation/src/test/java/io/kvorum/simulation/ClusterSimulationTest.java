@@ -33,6 +33,7 @@ class ClusterSimulationTest {
             "crashes",
             "crashes in the middle of writing",
             "crashes of all members",
+            "deposed members",
             "drifting clocks",
             "failed syncs",
             "failed writes",
@@ -41,6 +42,7 @@ class ClusterSimulationTest {
             "isolated members",
             "jumps of the wall clock",
             "lost majorities",
+            "members whose messages were held",
             "messages lost",
             "messages repeated",
             "one-way partitions",
@@ -69,6 +71,7 @@ class ClusterSimulationTest {
         Coverage coverage = runSeeds(3, 120);
         assertThat(INJECTED).as("injected, of%n%s", coverage.toText()).allMatch(event -> coverage.of(event) > 0);
         assertThat(REACHED).as("reached, of%n%s", coverage.toText()).allMatch(event -> coverage.of(event) > 0);
+        assertThat(Situation.values()).allMatch(situation -> coverage.of(situation.description()) > 0);
     }
 
     @Tag("slow")

@@ -3,6 +3,7 @@ package io.kvorum.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.simulation.node.Parts;
+import io.kvorum.simulation.part.ConsensusDecorator;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.wal.WalDecorator;
 import io.kvorum.tck.sim.Simulation;
@@ -12,8 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -52,6 +57,51 @@ final class DiagramTest {
                     .contains("fault: ", " leads term ", result.violations().get(0));
         }
         assertThat(new ClusterRun(1, settings).run().diagram()).isEqualTo(result.diagram());
+    }
+
+    @Test
+    void aLostEntryIsShownFromItsAppendToItsLoss() throws Exception {
+        FaultPlan plan =
+                new FaultPlan(List.of(new FaultPlan.Event(SECOND, new Fault.CrashAll(CrashLoss.ALL_UNSYNCED, SECOND))));
+        Parts syncsOnlyAtFirst = WrongParts.wal(log -> new WalDecorator(log) {
+            @Override
+            public long sync() {
+                return appendedLsn() < 60 ? super.sync() : appendedLsn();
+            }
+        });
+
+        ClusterRun.Result result = new ClusterRun(
+                        1,
+                        SimulationSettings.of(3, syncsOnlyAtFirst.withConsensusSettings(Map.of()))
+                                .withoutMembershipChanges(),
+                        plan)
+                .run();
+
+        assertThat(parse(result.diagram().orElseThrow()).getTextContent())
+                .containsSubsequence(
+                        " appends entr",
+                        "AppendAccepted",
+                        " commits entr",
+                        "CrashAll",
+                        " has restarted without entr",
+                        "VIOLATION");
+    }
+
+    @Test
+    void aStaleReadIsShownWhenItHappens() {
+        Parts localReads = WrongParts.consensus((consensus, context) -> new ConsensusDecorator(consensus) {
+            @Override
+            public CompletionStage<Long> readIndex() {
+                return CompletableFuture.completedFuture(status().commitIndex());
+            }
+        });
+
+        ClusterRun.Result result = new ClusterRun(1, SimulationSettings.of(3, localReads)).run();
+
+        assertThat(result.violations().get(0)).startsWith("stale read");
+        assertThat(result.virtualTime()).isLessThan(SECOND.multipliedBy(15));
+        assertThat(result.diagram().orElseThrow())
+                .containsSubsequence(" appends entr", " syncs its log", " commits entr", "VIOLATION");
     }
 
     @Test
@@ -104,13 +154,13 @@ final class DiagramTest {
         trace.message(new MemberId(2), new MemberId(1), () -> "reply").run();
         assertThat(trace.toText()).endsWith("start");
         assertThat(decoded).isEmpty();
-        trace.violation(markup);
+        trace.violation(markup, OptionalLong.empty());
 
         Element svg = parse(trace.toDiagram(1));
 
         assertThat(svg.getElementsByTagName("script").getLength()).isZero();
         assertThat(svg.getTextContent())
-                .contains("messages omitted: 971", "1 -> 2 (not delivered) " + markup, "2 -> 1 reply");
+                .contains("events omitted: 971", "1 -> 2 (not delivered) " + markup, "2 -> 1 reply");
         assertThat(decoded).hasSize(29).contains(999);
     }
 

@@ -127,6 +127,26 @@ class HealingSimulationTest {
         }
     }
 
+    /** One of four founders without {@code --auto-rejoin} starts, and the others crash before they have stored anything. */
+    @Test
+    void foundersThatCrashAtOnceFoundTheClusterAtTheirNextStart() {
+        FaultPlan plan = new FaultPlan(List.of(new Event(
+                Duration.ZERO,
+                new Fault.CrashAtJoinStep(
+                        JoinStep.DECIDED,
+                        Fault.CrashAtJoinStep.Victims.NEWCOMERS,
+                        Duration.ZERO,
+                        CrashLoss.NOTHING,
+                        Duration.ofSeconds(1)))));
+
+        ClusterRun.Result result = new ClusterRun(
+                        7_300_067, quiet(4, DefaultParts.raft()).withDuration(Duration.ofSeconds(10)), plan)
+                .run();
+
+        assertThat(result.coverage().of("foundings without --auto-rejoin")).isOne();
+        assertThat(result.violations()).isEmpty();
+    }
+
     @Test
     void theSameSeedGivesTheSameRun() {
         SimulationSettings settings = quiet(3, DefaultParts.raft());

@@ -4,12 +4,16 @@ import io.kvorum.benchmarks.check.Configuration;
 import io.kvorum.benchmarks.check.Section.Gap;
 import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.replication.driver.DriverSettings;
+import io.kvorum.simulation.fuzz.ProtocolFuzzer;
 import io.kvorum.simulation.node.Parts;
+import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A candidate that selects a consensus of the project which allows other members. The report simulates its cluster in this JVM. */
@@ -58,6 +62,23 @@ record SimulatedConsensus(ServerCommand candidate, ConsensusFactory factory, Con
             settings.compute(key.name(), (name, none) -> overrides.getOrDefault(name, flags.get(flag)));
         }
         return settings;
+    }
+
+    /** Settings such as quorum sizes may be safe for only one number of members. */
+    Optional<ProtocolFuzzer> fuzzer() {
+        Map<String, String> settings = settings(factory, configuration.settings(), Map.of());
+        return ProtocolFuzzer.of(factory, settings)
+                .map(fuzzer -> hasOwnSettings(settings) || members() != Configuration.CLUSTER_MEMBERS
+                        ? fuzzer.withMembers(members())
+                        : fuzzer);
+    }
+
+    private boolean hasOwnSettings(Map<String, String> settings) {
+        Config given = Parts.consensusConfig(factory, settings);
+        Config defaults = Config.defaults(factory.configKeys());
+        return factory.configKeys().stream()
+                .anyMatch(key -> !DriverSettings.keysWith().contains(key)
+                        && !given.get(key).equals(defaults.get(key)));
     }
 
     Parts parts(Map<String, String> overrides) {

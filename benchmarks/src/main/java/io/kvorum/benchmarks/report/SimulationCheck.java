@@ -8,7 +8,10 @@ import io.kvorum.benchmarks.check.Subject;
 import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.report.TestResult.Status;
 import io.kvorum.simulation.ClusterRun;
+import io.kvorum.simulation.Coverage;
 import io.kvorum.simulation.SimulationSettings;
+import io.kvorum.simulation.Situation;
+import io.kvorum.simulation.fuzz.ProtocolFuzzer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +53,15 @@ record SimulationCheck(Project project, Options options) implements Check {
         List<Gap> gaps = new ArrayList<>();
         List<Failure> failures = new ArrayList<>();
         List<TestResult> runs = new ArrayList<>();
+        List<List<Table.Cell>> rows = new ArrayList<>();
         for (SimulatedConsensus consensus : SimulatedConsensus.of(project, subject, gaps)) {
-            simulate(consensus, subject, runs, progress).ifPresent(failures::add);
+            Coverage coverage = new Coverage();
+            Optional<Failure> fuzzed = fuzz(consensus, subject, runs, rows, gaps, progress);
+            fuzzed.or(() -> simulate(consensus, subject, runs, coverage, progress))
+                    .ifPresent(failures::add);
+            if (failures.isEmpty() && options.seeds >= CONCLUSIVE_SEEDS) {
+                addMissed("simulated cluster", coverage, gaps);
+            }
         }
         for (TestResult test :
                 project.tests().stream().filter(TestResult::isSimulation).toList()) {
@@ -67,7 +77,6 @@ record SimulationCheck(Project project, Options options) implements Check {
         if (runs.stream().allMatch(run -> run.seed().isEmpty())) {
             gaps.add(new Gap("No class named *SimulationTest ran a seed through Seeds.tests."));
         }
-        List<List<Table.Cell>> rows = new ArrayList<>();
         for (String test : runs.stream().map(TestResult::selector).distinct().toList()) {
             List<String> passed = seeds(runs, test, Status.PASSED);
             rows.add(Table.row(test, String.join(" ", passed), String.join(" ", seeds(runs, test, Status.FAILED))));
@@ -85,9 +94,50 @@ record SimulationCheck(Project project, Options options) implements Check {
                 List.of(new Table("Seeds", List.of("test", "passed", "failed"), rows)));
     }
 
+    /** Does nothing for a consensus that does not use the replication library. Fewer seeds of the cluster shorten this search too. */
+    private Optional<Failure> fuzz(
+            SimulatedConsensus consensus,
+            Subject subject,
+            List<TestResult> runs,
+            List<List<Table.Cell>> rows,
+            List<Gap> gaps,
+            Consumer<String> progress) {
+        Optional<ProtocolFuzzer> fuzzer = consensus.fuzzer();
+        if (fuzzer.isEmpty()) {
+            return Optional.empty();
+        }
+        String name = consensus.candidate().name() + " in the fuzzer";
+        long seeds = (long) ProtocolFuzzer.DEFAULT_SEEDS * options.seeds / CONCLUSIVE_SEEDS;
+        progress.accept(name + ", " + seeds + " seeds");
+        ProtocolFuzzer.Result result = fuzzer.get().search(options.firstSeed, seeds);
+        long last = options.firstSeed + result.seeds() - 1;
+        if (result.failure().isEmpty()) {
+            rows.add(Table.row(name, options.firstSeed + "-" + last, ""));
+            addMissed("fuzzer", result.coverage(), gaps);
+        } else {
+            runs.add(new TestResult(name, "", "" + last, Status.FAILED, "", ""));
+        }
+        return result.failure()
+                .map(failure -> new Failure(
+                        name + " fails with seed " + last + ": " + failure.violation(),
+                        failure.trace(),
+                        subject.replayCommand(this, "--first-seed=" + last),
+                        failure.diagram()));
+    }
+
+    private static void addMissed(String search, Coverage coverage, List<Gap> gaps) {
+        for (Situation missed : Situation.missedBy(coverage)) {
+            gaps.add(new Gap("The " + search + " never reached these: " + missed.description() + ". Raise -Dseeds."));
+        }
+    }
+
     /** Adds a run for each seed, up to the first one that fails. */
     private Optional<Failure> simulate(
-            SimulatedConsensus consensus, Subject subject, List<TestResult> runs, Consumer<String> progress) {
+            SimulatedConsensus consensus,
+            Subject subject,
+            List<TestResult> runs,
+            Coverage coverage,
+            Consumer<String> progress) {
         SimulationSettings settings =
                 SimulationSettings.of(consensus.members(), consensus.parts(SimulatedConsensus.SHORT_LOG));
 
@@ -95,6 +145,11 @@ record SimulationCheck(Project project, Options options) implements Check {
         for (long seed = options.firstSeed; seed < options.firstSeed + options.seeds; seed++) {
             progress.accept(name + ", seed " + seed);
             ClusterRun.Result result = new ClusterRun(seed, settings).run();
+            coverage.addAll(result.coverage());
+            if (!result.violations().isEmpty()) {
+                progress.accept("minimising the faults of seed " + seed);
+                result = ClusterRun.minimise(seed, settings, result);
+            }
             List<String> violations = result.violations();
             runs.add(new TestResult(name, "", "" + seed, violations.isEmpty() ? Status.PASSED : Status.FAILED, "", ""));
             if (!violations.isEmpty()) {

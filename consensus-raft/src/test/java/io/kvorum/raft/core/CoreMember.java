@@ -4,16 +4,12 @@ import io.kvorum.replication.log.HardState;
 import io.kvorum.replication.log.LogEntry;
 import io.kvorum.replication.log.RecoveredState;
 import io.kvorum.replication.log.TermRuns;
-import io.kvorum.replication.membership.MembershipRecord;
 import io.kvorum.replication.message.Envelope;
-import io.kvorum.replication.message.PeerMessage;
 import io.kvorum.replication.outcome.ReadState;
 import io.kvorum.replication.outcome.Ready;
 import io.kvorum.replication.outcome.RefusedForward;
-import io.kvorum.replication.outcome.SnapshotNote;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
-import io.kvorum.spi.consensus.SnapshotMeta;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +19,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A core with a log that can be slow and forgets in a crash what was not stored, and a machine that forgets what was not
- * made durable. The log can be released; then others get the machine's state.
+ * A core with a log that can be slow and forgets in a crash what was not stored, and a machine that forgets everything.
  */
 final class CoreMember {
     final MemberId id;
@@ -34,12 +29,6 @@ final class CoreMember {
     private final ArrayDeque<Ready> unstored = new ArrayDeque<>();
     private final TreeMap<Long, LogEntry> durable = new TreeMap<>();
     private HardState durableHardState = HardState.NONE;
-    private long baseIndex;
-    private long baseTerm;
-    private Optional<SnapshotMeta> announced = Optional.empty();
-    private int durableApplied;
-    private List<LogEntry> arrived = List.of();
-    private boolean installing;
     private long incarnation;
     private long storedSequence;
 
@@ -48,7 +37,6 @@ final class CoreMember {
     final List<ReadState> reads = new ArrayList<>();
     final List<Long> failedReads = new ArrayList<>();
     final List<RefusedForward> refused = new ArrayList<>();
-    final List<MemberId> snapshotsFor = new ArrayList<>();
 
     CoreMember(MemberId id, CoreSettings settings, RandomGenerator random, Membership founders) {
         this.id = id;
@@ -60,92 +48,30 @@ final class CoreMember {
 
     /** Begins a life with what is durable. */
     private void start() {
-        applied.subList(durableApplied, applied.size()).clear();
+        applied.clear();
         unstored.clear();
-        snapshotsFor.clear();
-        installing = false;
         storedSequence = 0;
-        Optional<SnapshotMeta> installed = announced.filter(meta -> meta.index() == durableApplied);
-        installed.ifPresent(this::beginAfter);
-        TermRuns runs = new TermRuns(baseIndex, baseTerm);
+        TermRuns runs = new TermRuns(0, 0);
         durable.values().forEach(entry -> runs.append(entry.index(), entry.term()));
         HardState state = new HardState(
                 durableHardState.term(),
                 durableHardState.vote(),
                 Math.min(durableHardState.commit(), runs.lastIndex()));
-        List<LogEntry> entries =
-                List.copyOf(durable.tailMap((long) durableApplied, false).values());
         core = new RaftCore(
                 settings,
                 id,
                 ++incarnation,
                 random,
-                new RecoveredState(state, runs, entries, durableApplied, membership()));
-        installed.ifPresent(core::foundInstalled);
-        if (durable.isEmpty() && baseIndex == 0 && !founders.members().isEmpty()) {
+                new RecoveredState(state, runs, List.copyOf(durable.values()), 0, Membership.EMPTY));
+        if (durable.isEmpty() && !founders.members().isEmpty()) {
             core.bootstrap(founders);
         }
         core.start();
     }
 
-    /** Of what is applied. */
-    private Membership membership() {
-        for (int i = applied.size() - 1; i >= 0; i--) {
-            if (applied.get(i).kind() == LogEntry.Kind.MEMBERSHIP) {
-                return MembershipRecord.decode(applied.get(i).payload()).membership();
-            }
-        }
-        return Membership.EMPTY;
-    }
-
     /** Loses what is not durable, and starts again. */
     void crash() {
         start();
-    }
-
-    /** What is applied survives a crash from now on. */
-    void makeDurable() {
-        if (!installing) {
-            durableApplied = applied.size();
-        }
-    }
-
-    /** Gives up the log up to an index that the machine holds durably. */
-    void release(long index) {
-        if (index <= baseIndex || index > durableApplied || announced.isPresent() || !durable.containsKey(index)) {
-            return;
-        }
-        baseTerm = durable.get(index).term();
-        baseIndex = index;
-        durable.headMap(index, true).clear();
-        core.released(index);
-    }
-
-    SnapshotMeta meta() {
-        LogEntry last = applied.get(applied.size() - 1);
-        return new SnapshotMeta(last.index(), last.term(), membership(), 1, last.index());
-    }
-
-    /** A state arrives whole. */
-    void arrives(MemberId from, PeerMessage.SnapshotOffer offer, List<LogEntry> state) {
-        if (core.offered(from, offer) && core.sealed(offer.meta())) {
-            arrived = state;
-        }
-    }
-
-    /** Takes the state over, in two steps, as a crash may come between. */
-    void installStep() {
-        if (!installing) {
-            return;
-        }
-        if (applied.size() < arrived.size()) {
-            applied.clear();
-            applied.addAll(arrived);
-            durableApplied = applied.size();
-        } else {
-            installing = false;
-            core.installed();
-        }
     }
 
     /** Takes what the core wants done, except for storing, which waits; messages go to {@code network}. */
@@ -162,8 +88,6 @@ final class CoreMember {
             reads.addAll(ready.reads());
             failedReads.addAll(ready.failedReads());
             refused.addAll(ready.refused());
-            snapshotsFor.addAll(ready.snapshotsFor());
-            installing |= ready.install().isPresent();
             ready.fetches()
                     .forEach(fetch -> core.fetched(
                             fetch.follower(),
@@ -194,25 +118,10 @@ final class CoreMember {
 
     private void store(Ready ready) {
         durableHardState = ready.hardState().orElseThrow();
-        SnapshotNote note = ready.note().orElse(null);
-        if (note instanceof SnapshotNote.Installed installed) {
-            beginAfter(installed.meta());
-            announced = Optional.empty();
-        }
         for (LogEntry entry : ready.entries()) {
             durable.tailMap(entry.index(), true).clear();
             durable.put(entry.index(), entry);
-            announced = Optional.empty();
         }
-        if (note instanceof SnapshotNote.Announced announcement) {
-            announced = Optional.of(announcement.meta());
-        }
-    }
-
-    private void beginAfter(SnapshotMeta meta) {
-        durable.clear();
-        baseIndex = meta.index();
-        baseTerm = meta.term();
     }
 
     TreeMap<Long, LogEntry> durable() {

@@ -5,6 +5,7 @@ import io.kvorum.simulation.diagram.TraceEvent.State;
 import io.kvorum.spi.MemberId;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,13 +30,15 @@ public final class SpaceTimeDiagram {
 
     private final StringBuilder svg = new StringBuilder();
     private final List<TraceEvent> events;
+    private final Function<TraceEvent, String> time;
     private final List<MemberId> members;
     /** The vertical position of each event, and then of the end. */
     private final int[] rows;
 
     private final int textLeft;
 
-    private SpaceTimeDiagram(List<TraceEvent> events) {
+    private SpaceTimeDiagram(List<TraceEvent> events, Function<TraceEvent, String> time) {
+        this.time = time;
         this.events = events;
         members = events.stream()
                 .flatMap(event -> Stream.concat(
@@ -55,7 +58,12 @@ public final class SpaceTimeDiagram {
 
     /** One {@code svg} element that refers to nothing outside itself, and may be saved as a file or embedded in HTML. */
     public static String draw(String title, List<TraceEvent> events) {
-        return new SpaceTimeDiagram(events).toSvg(title);
+        return draw(title, events, TraceEvent::time);
+    }
+
+    /** The same with another label for the time of each event. */
+    public static String draw(String title, List<TraceEvent> events, Function<TraceEvent, String> time) {
+        return new SpaceTimeDiagram(events, time).toSvg(title);
     }
 
     private String toSvg(String title) {
@@ -111,13 +119,13 @@ public final class SpaceTimeDiagram {
                     y - ROW / 2, ROW * lines.size(), colour);
             event.members().forEach(member -> add("<circle cx='%d' cy='%d' r='5' fill='%s'/>", x(member), y, colour));
         }
-        text(LEFT - COLUMN / 2, y, GREY, "end", event.time());
+        text(LEFT - COLUMN / 2, y, GREY, "end", time.apply(event));
         for (int i = 0; i < lines.size(); i++) {
             text(textLeft, y + i * ROW, colour, "start", lines.get(i));
         }
         add("</g>");
         if (omittedAfter(index) > 0) {
-            text(textLeft, rows[index + 1] - ROW, GREY, "start", "... messages omitted: " + omittedAfter(index));
+            text(textLeft, rows[index + 1] - ROW, GREY, "start", "... events omitted: " + omittedAfter(index));
         }
     }
 

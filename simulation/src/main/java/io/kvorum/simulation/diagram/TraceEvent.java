@@ -44,7 +44,8 @@ public record TraceEvent(
         return String.format(Locale.ROOT, "%.4f s", nanoseconds / 1e9);
     }
 
-    String description() {
+    /** The text, with the sender and the receiver of a message. */
+    public String description() {
         return kind == Kind.MESSAGE
                 ? members.get(0) + " -> " + members.get(1)
                         + (arrival.get() == Long.MAX_VALUE ? " (not delivered) " : " ") + text.get()

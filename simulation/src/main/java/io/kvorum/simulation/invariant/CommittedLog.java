@@ -7,9 +7,11 @@ import io.kvorum.spi.consensus.Membership;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /**
  * State-machine safety: no two members apply different entries at one index (CON-1), and no command is applied at two
@@ -20,6 +22,7 @@ public final class CommittedLog {
     // By index; 0 stays empty
     private final List<Applied> entries = new ArrayList<>();
     private long lastIndex;
+    private long lastCommand;
     private final Map<Bytes, Long> commands = new HashMap<>();
     private final TreeMap<Long, Membership> memberships = new TreeMap<>();
 
@@ -44,13 +47,16 @@ public final class CommittedLog {
             lastIndex = Math.max(lastIndex, entry.index());
         }
         if (known != null && !known.entry().equals(entry)) {
-            violations.add("state-machine safety: member " + member + " applied " + entry + " where member "
-                    + known.first() + " applied " + known.entry());
+            violations.add(
+                    "state-machine safety: member " + member + " applied " + entry + " where member " + known.first()
+                            + " applied " + known.entry(),
+                    entry.index());
         }
         if (entry instanceof CommittedEntry.MembershipChanged change) {
             memberships.put(change.index(), change.membership());
         }
         if (known == null && entry instanceof CommittedEntry.Command command) {
+            lastCommand = Math.max(lastCommand, entry.index());
             Long before = commands.put(command.payload(), entry.index());
             if (before != null) {
                 violations.add("one proposal became entry " + before + " and entry " + entry.index() + " (CON-9)");
@@ -79,6 +85,26 @@ public final class CommittedLog {
         lastIndex = Math.min(lastIndex, index);
         memberships.tailMap(index, false).clear();
         commands.values().removeIf(place -> place > index);
+        lastCommand =
+                commands.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    }
+
+    /** Called when a member asks for a read index. Returns the check of that index (CON-5). */
+    LongConsumer beginRead(MemberId member, long nanoseconds) {
+        long required = lastCommand;
+        return index -> {
+            if (index < required) {
+                violations.add(
+                        String.format(
+                                Locale.ROOT,
+                                "stale read: member %s may read at index %d, but entry %d was applied before it asked at %.4f s (CON-5)",
+                                member,
+                                index,
+                                required,
+                                nanoseconds / 1e9),
+                        required);
+            }
+        };
     }
 
     /** Index at which a command was applied; null if nowhere. */

@@ -10,7 +10,7 @@ public enum Limit {
     /** Such a vote can elect a second leader, or one that lacks committed entries and rejects its followers' acknowledgements of them. */
     VOTE_AFTER_ROLLBACK(
             "a vote after an undetected rollback",
-            "election safety|member \\S+ (voted for|rejected a message)|leader completeness|log matching|state-machine safety"),
+            "election safety|member \\S+ (voted for|rejected a message)|leader completeness|log matching|state-machine safety|stale read"),
 
     /** The corrupt members can outvote the intact ones in a hash check, or tie with them, so that no member is replaced. */
     SPREAD_CORRUPTION(

@@ -105,9 +105,11 @@ final class LogHistory {
                 || known.previousTerm() == UNKNOWN
                 || content.previousTerm() == UNKNOWN;
         if (known.hash() != content.hash() || !samePrevious) {
-            violations.add("log matching: member " + member + " wrote entry " + place.index() + " of term "
-                    + place.term() + " with a different " + (samePrevious ? "content" : "predecessor")
-                    + " than before");
+            violations.add(
+                    "log matching: member " + member + " wrote entry " + place.index() + " of term "
+                            + place.term() + " with a different " + (samePrevious ? "content" : "predecessor")
+                            + " than before",
+                    place.index());
         }
     }
 
@@ -127,9 +129,11 @@ final class LogHistory {
             index--;
         }
         if (index < last || term != UNKNOWN && term != committed.termAt(last)) {
-            violations.add("leader completeness: term " + first.term() + " begins with entry " + first.index()
-                    + " (seen at member " + member + ") without the committed entry " + last + " of term "
-                    + committed.termAt(last));
+            violations.add(
+                    "leader completeness: term " + first.term() + " begins with entry " + first.index()
+                            + " (seen at member " + member + ") without the committed entry " + last + " of term "
+                            + committed.termAt(last),
+                    last);
         }
     }
 

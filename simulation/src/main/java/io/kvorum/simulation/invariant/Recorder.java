@@ -29,7 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** Sits at the seams of all members and tells the invariants what passes there. */
@@ -283,6 +285,14 @@ public final class Recorder {
             public void propose(Bytes command, ProposalKind kind, Consumer<ProposalFailure> onFailure) {
 
                 super.propose(command, kind, fates.watch(command, onFailure));
+            }
+
+            @Override
+            public CompletionStage<Long> readIndex() {
+                LongConsumer check = committed.beginRead(member, clock.getAsLong());
+                CompletionStage<Long> index = super.readIndex();
+                index.thenAccept(check::accept);
+                return index;
             }
         };
     }

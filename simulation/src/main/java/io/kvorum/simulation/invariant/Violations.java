@@ -2,6 +2,7 @@ package io.kvorum.simulation.invariant;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -11,6 +12,7 @@ public final class Violations {
 
     private final List<String> sentences = new ArrayList<>();
     private final Consumer<String> listener;
+    private OptionalLong firstEntry = OptionalLong.empty();
 
     /** @param listener hears of each one when it is noticed */
     public Violations(Consumer<String> listener) {
@@ -22,6 +24,19 @@ public final class Violations {
             sentences.add(sentence);
             listener.accept("VIOLATION " + sentence);
         }
+    }
+
+    /** The same for a violation that concerns the entry at an index. */
+    void add(String sentence, long index) {
+        if (sentences.isEmpty()) {
+            firstEntry = OptionalLong.of(index);
+        }
+        add(sentence);
+    }
+
+    /** The index of the entry that the first violation concerns, if there is one. */
+    public OptionalLong firstEntry() {
+        return firstEntry;
     }
 
     /** Returns whether any was removed. */

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 /** Measurements of a consensus plug-in beside Raft. They are in simulated time, and the same on every machine. */
 @Experimental
 public record Comparison(List<String> columns, List<Row> rows) {
-    /** Election timeouts are random, so a failover time is the median of several runs. */
-    private static final int SEEDS = 5;
+    /** Election timeouts are random, so a failover time is the median of many runs, followed by their range. */
+    private static final int SEEDS = 41;
 
     /** One value per column; lower is better. A failover time is empty if no write succeeded within 30 seconds. */
     public record Row(String name, String unit, List<OptionalDouble> values) {
@@ -78,6 +78,9 @@ public record Comparison(List<String> columns, List<Row> rows) {
             for (int fault = 0; fault < times.length; fault++) {
                 rows.add(Row.median(
                         "failover: " + scenario.faults().get(fault).text(), "ms", Arrays.stream(times[fault])));
+                Arrays.sort(times[fault]);
+                rows.add(Row.of("- fastest of " + SEEDS + " runs", "ms", times[fault][0]));
+                rows.add(Row.of("- slowest of " + SEEDS + " runs", "ms", times[fault][SEEDS - 1]));
             }
             return rows;
         } catch (IllegalStateException failure) {

@@ -82,18 +82,29 @@ public record Parts(
      * @throws IllegalArgumentException if a setting is unknown or invalid
      */
     public static Parts of(ConsensusFactory consensus, Map<String, String> settings) {
-        settings.forEach((name, value) -> {
-            try {
-                RealStorage.config("consensus " + consensus.name(), consensus.configKeys(), Map.of(name, value));
-            } catch (IllegalArgumentException invalid) {
-                throw new IllegalArgumentException(name + "=" + value + ": " + invalid.getMessage(), invalid);
-            }
-        });
+        consensusConfig(consensus, settings);
         return new Parts(
                 disk -> consensus,
                 settings,
                 disk -> new SimulatedWalFactory(disk, 4 * 1024),
                 SimulatedStorageFactory::new);
+    }
+
+    /**
+     * The configuration that a server would pass to the factory.
+     *
+     * @throws IllegalArgumentException if a setting is unknown or invalid
+     */
+    public static Config consensusConfig(ConsensusFactory consensus, Map<String, String> settings) {
+        String kind = "consensus " + consensus.name();
+        settings.forEach((name, value) -> {
+            try {
+                RealStorage.config(kind, consensus.configKeys(), Map.of(name, value));
+            } catch (IllegalArgumentException invalid) {
+                throw new IllegalArgumentException(name + "=" + value + ": " + invalid.getMessage(), invalid);
+            }
+        });
+        return RealStorage.config(kind, consensus.configKeys(), settings);
     }
 
     /**

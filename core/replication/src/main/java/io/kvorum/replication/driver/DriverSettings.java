@@ -51,10 +51,18 @@ public record DriverSettings(
             "Memory limit for unapplied entries, above which writes are rejected (a cache of applied entries"
                     + " for followers uses up to 25% of this size in addition)");
 
+    /** The simulation lowers it in some runs, because large messages hide bugs. */
+    public static final ConfigKey<Long> APPEND_BYTES_MAX = ConfigKey.bytes(
+            "append-bytes-max",
+            1L << 20,
+            1,
+            1L << 20,
+            "Size limit for the entries in one message to a follower; a larger entry is sent alone.");
+
     /** The driver's settings, followed by the protocol's own. */
     public static List<ConfigKey<?>> keysWith(ConfigKey<?>... own) {
-        List<ConfigKey<?>> keys = new ArrayList<>(
-                List.of(HEARTBEAT, ELECTION, SNAPSHOT_COUNT, CATCH_UP, CATCH_UP_BYTES, PENDING_BYTES_MAX));
+        List<ConfigKey<?>> keys = new ArrayList<>(List.of(
+                HEARTBEAT, ELECTION, SNAPSHOT_COUNT, CATCH_UP, CATCH_UP_BYTES, PENDING_BYTES_MAX, APPEND_BYTES_MAX));
         keys.addAll(List.of(own));
         return List.copyOf(keys);
     }

@@ -69,6 +69,7 @@ public final class ProtocolDriver implements Consensus {
     private final MessageCodec codec;
     private final Function<Startup, Protocol> protocol;
     private final DriverSettings settings;
+    private final Limits limits;
     private final ConsensusContext context;
     private final NodeRuntime runtime;
     private final Lane protocolLane;
@@ -105,12 +106,24 @@ public final class ProtocolDriver implements Consensus {
         this.codec = codec;
         this.protocol = protocol;
         this.settings = DriverSettings.of(config);
+        this.limits = Limits.of(settings.electionTicks(), settings.pendingBytesMax())
+                .withAppendBytesMax(config.get(DriverSettings.APPEND_BYTES_MAX));
         this.requests = new Requests(REQUESTS_MAX, 2 * settings.pendingBytesMax());
         this.context = context;
         this.runtime = context.runtime();
         this.metrics = new DriverMetrics(name, runtime.metrics(), status);
         this.protocolLane = runtime.lane(name, LANE_TASKS, LaneKind.CALLS);
         this.protocolSignal = protocolLane.signal(this::work);
+    }
+
+    /** Creates a protocol that this driver does not run, for the fuzzer. */
+    public Protocol newProtocol(Startup startup) {
+        return protocol.apply(startup);
+    }
+
+    /** The protocol's wire format. */
+    public MessageCodec codec() {
+        return codec;
     }
 
     @Override
@@ -134,14 +147,13 @@ public final class ProtocolDriver implements Consensus {
         if (context.hasPromised() && replay.foundNothing()) {
             throw lostLog();
         }
-        int ticks = settings.electionTicks();
         Bootstrap bootstrap = context.bootstrap();
         if (bootstrap instanceof Bootstrap.New && replay.empty()) {
             replay.beginAfterMachine();
         }
         Optional<SnapshotMeta> installed = replay.installed();
         Protocol core = protocol.apply(new Startup(
-                Limits.of(ticks, settings.pendingBytesMax()),
+                limits,
                 context.memberId(),
                 // Above that of any earlier life: each has made at least one record durable before it mattered.
                 log.appendedLsn() + 1,

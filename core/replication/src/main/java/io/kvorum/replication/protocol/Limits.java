@@ -30,4 +30,9 @@ public record Limits(
         return new Limits(
                 electionTicks, 1 << 20, inflightMessages, pendingBytesMax / 8, pendingBytesMax, pendingBytesMax / 4);
     }
+
+    /** The same with another size of append messages. */
+    public Limits withAppendBytesMax(long bytes) {
+        return new Limits(electionTicks, bytes, inflightMessagesMax, inflightBytesMax, pendingBytesMax, cacheBytesMax);
+    }
 }

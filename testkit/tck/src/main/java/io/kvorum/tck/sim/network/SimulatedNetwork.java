@@ -4,7 +4,9 @@ import io.kvorum.spi.Experimental;
 import io.kvorum.spi.MemberId;
 import io.kvorum.tck.sim.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -37,7 +39,9 @@ public final class SimulatedNetwork {
     /** One direction between two members. */
     private static final class Way {
         private final Map<String, Stream> streams = new HashMap<>();
+        private final List<Runnable> backlog = new ArrayList<>();
         private boolean cut;
+        private boolean held;
         private long latency;
 
         Stream stream(String name) {
@@ -112,6 +116,23 @@ public final class SimulatedNetwork {
         way(from, to).cut = false;
     }
 
+    /** Keeps the messages of one direction from arriving, including those in flight, until {@link #release} or {@link #heal}. */
+    public void hold(MemberId from, MemberId to) {
+        way(from, to).held = true;
+    }
+
+    /** Lets the held messages of one direction arrive now, in their order. */
+    public void release(MemberId from, MemberId to) {
+        release(way(from, to));
+    }
+
+    private static void release(Way way) {
+        way.held = false;
+        List<Runnable> arrivals = List.copyOf(way.backlog);
+        way.backlog.clear();
+        arrivals.forEach(Runnable::run);
+    }
+
     /** Messages that were lost, by chance or because their way was cut. */
     public long lost() {
         return lost;
@@ -125,6 +146,10 @@ public final class SimulatedNetwork {
     /** Lets everything through again; loss, delay and duplication stay. */
     public void heal() {
         ways.values().forEach(from -> from.values().forEach(way -> way.cut = false));
+        // In a fixed order, and from a copy, because an arrival can add a way.
+        new TreeMap<>(ways)
+                .values()
+                .forEach(from -> new TreeMap<>(from).values().forEach(SimulatedNetwork::release));
     }
 
     void listen(SimulatedPeerTransport transport) {
@@ -168,14 +193,18 @@ public final class SimulatedNetwork {
     }
 
     private void arriveAt(long time, Way way, SimulatedPeerTransport to, Runnable arrival) {
-        simulation.at(time, () -> {
-            // What is under way when the way is cut is lost with it
-            if (!way.cut && to.alive()) {
-                arrival.run();
-            } else {
-                lost++;
-            }
-        });
+        simulation.at(time, () -> arrive(way, to, arrival));
+    }
+
+    private void arrive(Way way, SimulatedPeerTransport to, Runnable arrival) {
+        // What is under way when the way is cut is lost with it
+        if (way.cut || !to.alive()) {
+            lost++;
+        } else if (way.held) {
+            way.backlog.add(() -> arrive(way, to, arrival));
+        } else {
+            arrival.run();
+        }
     }
 
     private long delay() {

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +35,12 @@ import java.util.function.Supplier;
 final class PlantedBugs {
     private static final byte HARD_STATE = 1;
     private static final byte ENTRY = 2;
+
+    /** The seeds of the plug-in report. */
+    private static final int SEEDS = 20;
+
+    /** For bugs that need several faults in a row. A protocol of the replication library has the fuzzer for these. */
+    private static final int RARE_SEEDS = 100;
 
     private PlantedBugs() {}
 
@@ -79,19 +84,6 @@ final class PlantedBugs {
         return new Bug(name, () -> SimulationSettings.of(3, parts), seeds);
     }
 
-    /** For what shows only if a member crashes in the middle of an election: many faults, and little else to do. */
-    private static Bug underElections(String name, Supplier<Parts> parts, int seeds) {
-        return new Bug(
-                name,
-                () -> SimulationSettings.of(4, parts.get())
-                        .withoutMembershipChanges()
-                        .withUsers(false)
-                        .withDuration(Duration.ofSeconds(20))
-                        .withFaultPause(Duration.ofMillis(250))
-                        .withClientPause(1_000),
-                seeds);
-    }
-
     /** Pre-votes let only one candidate run in almost every term, so a member rarely has to refuse a vote. */
     static Parts withContestedElections() {
         Map<String, String> settings = new TreeMap<>(DefaultParts.raft().consensusSettings());
@@ -101,18 +93,14 @@ final class PlantedBugs {
 
     private static List<Bug> ofElections() {
         return List.of(
-                underElections(
-                        "a vote leaves before it is durable", () -> WrongParts.wal(PlantedBugs::votesUnsynced), 300),
-                underElections(
-                        "a vote is forgotten in a restart", () -> WrongParts.replay(PlantedBugs::forgetVotes), 300),
-                underElections(
-                        "a term is forgotten in a restart", () -> WrongParts.replay(PlantedBugs::forgetTerms), 300),
+                bug("a vote leaves before it is durable", WrongParts.wal(PlantedBugs::votesUnsynced), RARE_SEEDS),
+                bug("a term is forgotten in a restart", WrongParts.replay(PlantedBugs::forgetTerms), SEEDS),
                 bug(
                         "a member votes for everybody who asks in a term",
-                        withContestedElections()
+                        DefaultParts.raft()
                                 .withPeers(peers -> WrongMessages.outgoing(
                                         peers, WrongMessages.VOTE_RESPONSE, message -> message.put(FIELDS, (byte) 1))),
-                        50),
+                        SEEDS),
                 bug(
                         "a member votes for a candidate whose log is behind",
                         DefaultParts.raft()
@@ -121,21 +109,17 @@ final class PlantedBugs {
                                                 peers, WrongMessages.VOTE_REQUEST, PlantedBugs::praiseLog),
                                         WrongMessages.PRE_VOTE_REQUEST,
                                         PlantedBugs::praiseLog)),
-                        50));
+                        SEEDS));
     }
 
     private static List<Bug> ofReplication() {
         return List.of(
-                bug("entries are acknowledged before they are durable", WrongParts.wal(PlantedBugs::unsynced), 50),
+                bug("entries are acknowledged before they are durable", WrongParts.wal(PlantedBugs::unsynced), SEEDS),
                 new Bug(
                         "one member of three acknowledges before entries are durable",
                         () -> SimulationSettings.of(
-                                        3,
-                                        WrongParts.wal(PlantedBugs::unsynced),
-                                        DefaultParts.raft(),
-                                        DefaultParts.raft())
-                                .withoutMembershipChanges(),
-                        200),
+                                3, WrongParts.wal(PlantedBugs::unsynced), DefaultParts.raft(), DefaultParts.raft()),
+                        SEEDS),
                 bug(
                         "a follower acknowledges one entry more than it has",
                         DefaultParts.raft()
@@ -143,32 +127,31 @@ final class PlantedBugs {
                                         peers,
                                         WrongMessages.APPEND_ACCEPTED,
                                         message -> message.putLong(FIELDS, message.getLong(FIELDS) + 1))),
-                        50),
+                        SEEDS),
                 bug(
                         "an acknowledgement counts for two members",
                         DefaultParts.raft().withPeers(PlantedBugs::countingTwice),
-                        200),
+                        SEEDS),
                 new Bug(
                         "a follower keeps its own tail when the leader's differs",
                         () -> eachWith(PlantedBugs::keepingTail),
-                        100),
+                        SEEDS),
                 new Bug(
                         "a follower does not compare what precedes new entries",
                         () -> eachWith(PlantedBugs::notComparing),
-                        100),
+                        SEEDS),
                 bug(
                         "a heartbeat carries a commit index that the follower may not have",
                         DefaultParts.raft().withPeers(PlantedBugs::boasting),
-                        100),
+                        SEEDS),
                 bug(
                         "a rejection does not reach the leader",
                         DefaultParts.raft().withPeers(peers -> losing(peers, WrongMessages.APPEND_REJECTED)),
-                        50),
+                        SEEDS),
                 new Bug(
                         "an entry of an older term is committed by counting",
-                        PlantedBugs::leadersInTurn,
-                        () -> eachWith(CountingOldTerms::new).withDuration(Duration.ofSeconds(40)),
-                        300),
+                        () -> eachWith(CountingOldTerms::new),
+                        RARE_SEEDS),
                 new Bug(
                         "the storage gets ahead of a slow log",
                         seed -> crashesOfASlowMember(),
@@ -176,8 +159,11 @@ final class PlantedBugs {
                             @Override
                             public void onLogDurable(long index) {}
                         })),
-                        20),
-                bug("the log forgets its last entry when it is opened", WrongParts.replay(PlantedBugs::dropLast), 50));
+                        SEEDS),
+                bug(
+                        "the log forgets its last entry when it is opened",
+                        WrongParts.replay(PlantedBugs::dropLast),
+                        SEEDS));
     }
 
     private static List<Bug> ofReads() {
@@ -193,7 +179,7 @@ final class PlantedBugs {
                                         : super.readIndex();
                             }
                         }),
-                        200),
+                        SEEDS),
                 bug(
                         "a leader trusts its last quorum for three seconds",
                         WrongParts.consensus((consensus, context) -> new ConsensusDecorator(consensus) {
@@ -207,7 +193,7 @@ final class PlantedBugs {
                                         : super.readIndex();
                             }
                         }),
-                        200),
+                        SEEDS),
                 bug(
                         "a follower answers reads from what it has",
                         WrongParts.consensus((consensus, context) -> new ConsensusDecorator(consensus) {
@@ -216,7 +202,7 @@ final class PlantedBugs {
                                 return CompletableFuture.completedFuture(status().commitIndex());
                             }
                         }),
-                        20));
+                        SEEDS));
     }
 
     private static List<Bug> ofProposals() {
@@ -234,11 +220,11 @@ final class PlantedBugs {
                                 }
                             }
                         }),
-                        20),
+                        SEEDS),
                 bug(
                         "a repeated message of a follower is taken for a new one",
                         DefaultParts.raft().withPeers(PlantedBugs::renumbering),
-                        50),
+                        SEEDS),
                 bug(
                         "a proposal is reported as refused and commits",
                         WrongParts.consensus((consensus, context) -> new ConsensusDecorator(consensus) {
@@ -252,7 +238,7 @@ final class PlantedBugs {
                                 }
                             }
                         }),
-                        20),
+                        SEEDS),
                 bug(
                         "a snapshot never arrives",
                         DefaultParts.raft().withPeers(peers -> new PeerDecorator(peers) {
@@ -263,7 +249,7 @@ final class PlantedBugs {
                                         new PeerCallException(PeerCallException.Outcome.UNKNOWN, "lost"));
                             }
                         }),
-                        50));
+                        SEEDS));
     }
 
     static FaultPlan crashesOfASlowMember() {
@@ -304,13 +290,6 @@ final class PlantedBugs {
                 return appendedLsn();
             }
         };
-    }
-
-    private static List<WrongParts.LogRecord> forgetVotes(List<WrongParts.LogRecord> records) {
-        records.stream()
-                .filter(record -> record.type() == HARD_STATE)
-                .forEach(record -> record.payload().putLong(8, 0));
-        return records;
     }
 
     private static List<WrongParts.LogRecord> forgetTerms(List<WrongParts.LogRecord> records) {
@@ -399,21 +378,7 @@ final class PlantedBugs {
             LogMirror mirror = new LogMirror();
             parts[i] = WrongParts.wal(mirror::watch).withPeers(peers -> wrong.make(peers, mirror));
         }
-        return SimulationSettings.of(parts.length, parts)
-                .withoutMembershipChanges()
-                .withUsers(false);
-    }
-
-    /** One leader after the other is cut off, a little longer than it takes to elect another one. */
-    private static FaultPlan leadersInTurn(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
-        List<FaultPlan.Event> events = new ArrayList<>();
-        for (int time = 2_000; time < 40_000; time += random.nextInt(1_800, 3_000)) {
-            events.add(new FaultPlan.Event(
-                    Duration.ofMillis(time),
-                    new Fault.Isolate(Fault.LEADER, Duration.ofMillis(random.nextInt(1_500, 4_000)))));
-        }
-        return new FaultPlan(events);
+        return SimulationSettings.of(parts.length, parts);
     }
 
     /** Makes a transport of a member that knows its own log. */

@@ -103,6 +103,16 @@ final class Compare implements Callable<Integer> {
     private int slowSyncMilliseconds;
 
     @Option(
+            names = "--settled",
+            arity = "0..1",
+            split = ",",
+            fallbackValue = "plain,tls,delayed",
+            paramLabel = "NETWORK",
+            description =
+                    "Instead of workloads: warm clusters of three, with --etcd-benchmark, on these networks (if none given: ${FALLBACK-VALUE}).")
+    private List<SettledClusters.Network> settled = List.of();
+
+    @Option(
             names = "--rate-plot",
             paramLabel = "FILE.svg",
             description = "Instead of workloads: plots the put rate of new servers over their first --seconds.")
@@ -123,7 +133,7 @@ final class Compare implements Callable<Integer> {
             names = "--etcd-benchmark",
             paramLabel = "PROGRAM",
             description =
-                    "Generates the load of first-minutes with etcd's benchmark program, which .ci/references/build builds.")
+                    "Generates the load of first-minutes and --settled with etcd's benchmark program, which .ci/references/build builds.")
     private String etcdBenchmark;
 
     @Option(
@@ -135,7 +145,7 @@ final class Compare implements Callable<Integer> {
     @Option(
             names = "--scale",
             description =
-                    "Multiplies the numbers of requests in first-minutes, for a trial run (default: ${DEFAULT-VALUE}).")
+                    "Multiplies the numbers of requests in first-minutes and --settled, for a trial run (default: ${DEFAULT-VALUE}).")
     private double scale = 1;
 
     @Option(names = "--rounds", description = "Rounds; the table shows medians (default: ${DEFAULT-VALUE}).")
@@ -221,6 +231,13 @@ final class Compare implements Callable<Integer> {
             });
             return 0;
         }
+        if (!settled.isEmpty()) {
+            Comparison comparison = new SettledClusters(new EtcdBenchmark(etcdBenchmark, keys), scale, progress)
+                    .run(commands, settled, rounds);
+            System.out.print(
+                    new BaselineReport(comparison).table() + new Verdict(Goal.ofSettledClusters()).of(comparison));
+            return 0;
+        }
         if (ratePlot != null) {
             TrialRounds.warmDriver(emptyCall(), warmup);
             Files.writeString(ratePlot, RatePlot.svg(commands, keys, seconds));
@@ -258,7 +275,9 @@ final class Compare implements Callable<Integer> {
                 failoverRounds > 0 || (!freeze && failoverPlot == null),
                 "--freeze and --failover-plot need --failover");
         require(scale > 0, "--scale must be positive");
-        for (String option : List.of("--etcd-benchmark", "--scenarios", "--scale")) {
+        require(settled.isEmpty() || etcdBenchmark != null, "--settled needs --etcd-benchmark");
+        for (String option :
+                settled.isEmpty() ? List.of("--etcd-benchmark", "--scenarios", "--scale") : List.of("--scenarios")) {
             require(
                     !specification.commandLine().getParseResult().hasMatchedOption(option)
                             || List.of(FirstMinutes.NAME).equals(workloads),

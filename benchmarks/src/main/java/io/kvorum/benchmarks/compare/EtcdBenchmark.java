@@ -35,6 +35,35 @@ record EtcdBenchmark(String program, long keys) implements LoadGenerator {
                 VALUE_SIZE);
     }
 
+    /** From enough clients that a slow put does not delay the next ones. */
+    Map<Figure, Double> pacedPuts(MeasuredServer server, long count, int perSecond) {
+        return run(
+                server,
+                count,
+                "put",
+                "--total=" + count,
+                "--rate=" + perSecond,
+                "--clients=30",
+                "--conns=3",
+                "--key-size=8",
+                "--key-space-size=" + keys,
+                VALUE_SIZE);
+    }
+
+    /** Linearizable reads of one key at the given members. */
+    Map<Figure, Double> reads(
+            MeasuredServer server, List<MeasuredMember> at, long count, int clients, int connections) {
+        return run(
+                server,
+                at,
+                count,
+                "range",
+                "key",
+                "--total=" + count,
+                "--clients=" + clients,
+                "--conns=" + connections);
+    }
+
     @Override
     public Map<Figure, Double> keepAlives(MeasuredServer server, long count) {
         return run(server, count, "lease-keepalive", "--total=" + count, "--clients=100", "--conns=10");
@@ -56,9 +85,13 @@ record EtcdBenchmark(String program, long keys) implements LoadGenerator {
     }
 
     private Map<Figure, Double> run(MeasuredServer server, long operations, String... arguments) {
+        return run(server, server.members(), operations, arguments);
+    }
+
+    private Map<Figure, Double> run(
+            MeasuredServer server, List<MeasuredMember> at, long operations, String... arguments) {
         List<String> command = new ArrayList<>(List.of(program, "--precise"));
-        command.addAll(connectionFlags(
-                server.members().stream().map(MeasuredMember::address).toList()));
+        command.addAll(connectionFlags(at.stream().map(MeasuredMember::address).toList()));
         command.addAll(List.of(arguments));
         try {
             UsageMeter meter = new UsageMeter(server.pids());
@@ -66,6 +99,7 @@ record EtcdBenchmark(String program, long keys) implements LoadGenerator {
             Usage usage = meter.soFar();
             Map<Figure, Double> figures = parse(output);
             figures.put(Figure.CPU, usage.cpuSeconds() * 1e6 / (operations - figures.get(Figure.FAILURES)));
+            figures.put(Figure.RESIDENT, Figure.mebibytes(usage.residentBytes()));
             figures.put(Figure.OTHERS, usage.othersShare() * 100);
             return figures;
         } catch (IOException failure) {

@@ -99,6 +99,17 @@ record Goal(String workload, Figure figure, Bound bound) {
                         new Goal("defrag", P99_GROWN, atMost(3.0)));
     }
 
+    static List<Goal> ofSettledClusters() {
+        return List.of(
+                new Goal(SettledClusters.NEAR_READS, P50, atMostTimes(0.6)),
+                new Goal(SettledClusters.FAR_READS, P50, atMostTimes(0.6)),
+                new Goal(SettledClusters.PACED_PUTS, P99, atMostTimes(1.0)),
+                new Goal(SettledClusters.PUTS, RATE, atLeastTimes(2.0)),
+                new Goal(SettledClusters.TLS_PUTS, RATE, atLeastTimes(2.0)),
+                new Goal(SettledClusters.KEEP_ALIVES, RATE, atLeastTimes(1.0)),
+                new Goal(SettledClusters.WATCHES, P50, atMostTimes(1.0)));
+    }
+
     /** The bound in words, as {@code at most 1.2}. */
     String wanted() {
         return (bound.minimum() ? "at least " : "at most ") + bound.value();

@@ -6,6 +6,7 @@ import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Starts servers one after the other for each trial, several times. */
@@ -38,7 +39,9 @@ final class TrialRounds {
                 for (ServerCommand server : servers) {
                     for (Trial.Result result : trial.measure(server, progress)) {
                         comparison.add(result.workload(), server.name(), result.figures());
-                        progress.printf("%s round %d %s: %s%n", server.name(), round, result.workload(), told(result));
+                        progress.printf(
+                                "%s round %d %s: %s%n",
+                                server.name(), round, result.workload(), told(result.figures()));
                     }
                 }
             }
@@ -46,8 +49,8 @@ final class TrialRounds {
         return comparison;
     }
 
-    private static String told(Trial.Result result) {
-        return result.figures().entrySet().stream()
+    static String told(Map<Figure, Double> figures) {
+        return figures.entrySet().stream()
                 .map(figure -> String.format(
                         Locale.ROOT,
                         "%s %,." + figure.getKey().decimals() + "f",

@@ -44,6 +44,10 @@ public final class MeasuredMember {
         }
     }
 
+    List<String> command() {
+        return command;
+    }
+
     /** Where clients connect. */
     public ClientAddress address() {
         return address;

@@ -1,0 +1,174 @@
+package io.kvorum.benchmarks.compare;
+
+import io.kvorum.benchmarks.server.MeasuredMember;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.MutualTls;
+import io.kvorum.benchmarks.server.PeerDelay;
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Measures clusters of three whose JIT compilers have finished. The clusters of all servers run side by side, get the same warm-up, and then
+ * take turns in each workload of each round.
+ *
+ * @param scale multiplies all numbers of requests
+ */
+record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
+    static final String PUTS = "puts, 300 clients";
+    static final String TLS_PUTS = "puts, 300 clients, mutual TLS";
+    static final String PACED_PUTS = "200 puts per second";
+    static final String KEEP_ALIVES = "keep-alives";
+    static final String WATCHES = "put to event, 10 watchers";
+    static final String NEAR_READS = "read at a follower, 2 ms between members";
+    static final String FAR_READS = "read at a follower, 40 ms between members";
+
+    private static final int MEMBERS = 3;
+    private static final List<Figure> RATES = List.of(Figure.RATE, Figure.P99, Figure.FAILURES);
+    private static final List<Figure> LATENCIES = List.of(Figure.P50, Figure.P99, Figure.FAILURES);
+
+    /** Each needs clusters of its own. */
+    enum Network {
+        PLAIN,
+        TLS,
+        DELAYED;
+
+        /** The name on the command line. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private interface Load {
+        Map<Figure, Double> on(MeasuredServer server) throws InterruptedException;
+    }
+
+    private record Row(String name, List<Figure> figures, Load load) {}
+
+    Comparison run(List<ServerCommand> servers, List<Network> networks, int rounds)
+            throws InterruptedException, IOException {
+        Comparison comparison =
+                new Comparison(servers.stream().map(ServerCommand::name).toList());
+        List<ServerCommand> clusters =
+                servers.stream().map(server -> server.withMembers(MEMBERS)).toList();
+        if (networks.contains(Network.PLAIN)) {
+            List<Load> warmUp =
+                    List.of(puts(200_000, 300), puts(30_000, 3), keepAlives(60_000), reads(60_000), puts(60_000, 300));
+            measure(clusters, ServerCommand::start, warmUp, plainRows(), rounds, comparison);
+        }
+        if (networks.contains(Network.TLS)) {
+            try (MutualTls tls = MutualTls.create(servers.get(0).root())) {
+                List<Row> rows = List.of(new Row(TLS_PUTS, RATES, puts(40_000, 300)));
+                measure(
+                        clusters,
+                        cluster -> tls.secure(cluster).start(),
+                        List.of(puts(260_000, 300)),
+                        rows,
+                        rounds,
+                        comparison);
+            }
+        }
+        if (networks.contains(Network.DELAYED)) {
+            try (PeerDelay delay = new PeerDelay()) {
+                List<Row> rows = List.of(
+                        new Row(NEAR_READS, LATENCIES, followerReads(delay, 2, 500)),
+                        new Row(FAR_READS, LATENCIES, followerReads(delay, 40, 50)));
+                measure(clusters, delay::start, List.of(followerReads(delay, 0, 30_000)), rows, rounds, comparison);
+            }
+        }
+        return comparison;
+    }
+
+    private List<Row> plainRows() {
+        return List.of(
+                new Row(PUTS, List.of(Figure.RATE, Figure.P99, Figure.RESIDENT, Figure.FAILURES), puts(40_000, 300)),
+                new Row("puts, one client", RATES, puts(2_000, 1)),
+                new Row(PACED_PUTS, LATENCIES, server -> tool.pacedPuts(server, scaled(1_500), 200)),
+                new Row("linearizable reads, 300 clients", RATES, reads(30_000)),
+                new Row(KEEP_ALIVES, RATES, keepAlives(30_000)),
+                // etcd's program measures a watch only from the response to the put.
+                new Row(
+                        WATCHES,
+                        LATENCIES,
+                        server -> Figure.of(SteadyWorkload.watch(10, 10, 200).on(server, Math.max(0.5, 4 * scale)))));
+    }
+
+    private void measure(
+            List<ServerCommand> clusters,
+            Function<ServerCommand, MeasuredServer> start,
+            List<Load> warmUp,
+            List<Row> rows,
+            int rounds,
+            Comparison comparison)
+            throws InterruptedException {
+        List<MeasuredServer> running = new ArrayList<>();
+        try {
+            for (ServerCommand cluster : clusters) {
+                MeasuredServer server = start.apply(cluster);
+                running.add(server);
+                progress.println(server.name() + ": warming up");
+                for (Load load : warmUp) {
+                    load.on(server);
+                }
+            }
+            // Round 0 completes the warm-up.
+            for (int round = 0; round <= rounds; round++) {
+                for (Row row : rows) {
+                    for (MeasuredServer server : running) {
+                        Map<Figure, Double> figures = row.load().on(server);
+                        progress.printf(
+                                "%s round %d %s: %s%n", server.name(), round, row.name(), TrialRounds.told(figures));
+                        figures.keySet().retainAll(row.figures());
+                        if (round > 0) {
+                            comparison.add(row.name(), server.name(), figures);
+                        }
+                    }
+                }
+            }
+        } finally {
+            // The data is discarded, and the last members of a cluster take seconds to stop gracefully.
+            running.forEach(server -> server.members().forEach(MeasuredMember::kill));
+            running.forEach(MeasuredServer::close);
+        }
+    }
+
+    /** Ten clients share a connection. */
+    private Load puts(long count, int clients) {
+        return server -> tool.puts(server, scaled(count), clients, Math.max(1, clients / 10));
+    }
+
+    private Load keepAlives(long count) {
+        return server -> tool.keepAlives(server, scaled(count));
+    }
+
+    private Load reads(long count) {
+        return server -> tool.reads(server, server.members(), scaled(count), 300, 30);
+    }
+
+    private Load followerReads(PeerDelay delay, int roundTripMilliseconds, long count) {
+        return server -> {
+            MeasuredMember leader = server.awaitLeader();
+            List<MeasuredMember> follower = server.members().stream()
+                    .filter(member -> member != leader)
+                    .limit(1)
+                    .toList();
+            delay.setRoundTrip(Duration.ofMillis(roundTripMilliseconds));
+            try {
+                return tool.reads(server, follower, scaled(count), 1, 1);
+            } finally {
+                delay.setRoundTrip(Duration.ZERO);
+            }
+        };
+    }
+
+    private long scaled(long count) {
+        return Math.max(1, Math.round(count * scale));
+    }
+}

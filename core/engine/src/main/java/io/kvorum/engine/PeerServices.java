@@ -28,6 +28,7 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.cluster.ClusterState;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** What members ask one another besides consensus, each on a channel of its own. */
 final class PeerServices implements Component {
@@ -65,7 +66,7 @@ final class PeerServices implements Component {
         // An attempt takes as long as it takes: a change that was handed over must not be asked for twice.
         LeaderCalls.Rules rules = new LeaderCalls.Rules(
                 config.timing().requestTimeout(), config.timing().requestTimeout(), false);
-        membershipCalls = calls(MEMBERSHIP_CHANNEL, leaderChanges, rules);
+        membershipCalls = calls(MEMBERSHIP_CHANNEL, leaderChanges, rules, applyLane, leader::leader);
         changes = new MembershipChanges(config, runtime, applyLane, cluster, quorum, membershipCalls);
     }
 
@@ -85,12 +86,15 @@ final class PeerServices implements Component {
     }
 
     /** Makes this member answer for leases as a leader, and ask the leader as a follower. Once, before the peers start. */
-    LeaseAuthority leases(LeaseAuthority here, LeaseAnswers answers) {
+    LeaseAuthority leases(LeaseAuthority here, LeaseAnswers answers, Consensus consensus, Lane lane) {
+        // Renewals must reach a new leader even if the apply lane is blocked.
         leaseCalls = calls(
                 LeaseCalls.CHANNEL,
                 answers,
                 new LeaderCalls.Rules(
-                        config.timing().requestTimeout(), config.timing().twoElectionTimeouts(), true));
+                        config.timing().requestTimeout(), config.timing().twoElectionTimeouts(), true),
+                lane,
+                () -> consensus.status().leader());
         return new LeaseForwarding(here, leaseCalls);
     }
 
@@ -104,10 +108,15 @@ final class PeerServices implements Component {
         return reports;
     }
 
-    private LeaderCalls calls(String channelName, PeerReceiver here, LeaderCalls.Rules rules) {
+    private LeaderCalls calls(
+            String channelName,
+            PeerReceiver here,
+            LeaderCalls.Rules rules,
+            Lane lane,
+            Supplier<Optional<MemberId>> target) {
         PeerChannel channel = peers.channel(channelName);
         channel.receive(new MembersOnly(here, cluster));
-        return new LeaderCalls(runtime, applyLane, leader, config.member().id(), channel, here, rules, channelName);
+        return new LeaderCalls(runtime, lane, target, config.member().id(), channel, here, rules, channelName);
     }
 
     MembershipChanges changes() {

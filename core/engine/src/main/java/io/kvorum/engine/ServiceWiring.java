@@ -143,7 +143,10 @@ record ServiceWiring(
         LeaseAuthority authority = gate.readOnly().isPresent()
                 ? new ReadOnlyLeases(core.leases, gate.readOnly().get())
                 : peers.leases(
-                        standing, new LeaseAnswers(core.leases, core.leaseClock, standing, core::publishedHeader));
+                        standing,
+                        new LeaseAnswers(core.leases, core.leaseClock, standing, core::publishedHeader),
+                        consensus,
+                        core.leaseClock.lane());
         return new LeaseService(
                 calls,
                 core.callers,

@@ -133,6 +133,23 @@ final class RulesOfAllRpcsTest {
     }
 
     @Test
+    void aFormerLeaderWithABlockedApplyLaneForwardsRenewals() {
+        world.node(1).runtime().setLaneDelay("apply", Duration.ofMinutes(1));
+        world.log.lead(new MemberId(2));
+        world.run(Duration.ofSeconds(5));
+        StreamAnswers<LeaseKeepAliveResponse> responses = new StreamAnswers<>();
+
+        world.node(1)
+                .service(Lease.class)
+                .keepAlive(REQUIRES_LEADER, responses)
+                .request(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(responses.failure).isNull();
+        assertThat(responses.elements).hasSize(1);
+    }
+
+    @Test
     void aLaggingMemberRejectsOnlyWhatItWouldWaitForAndRecovers() {
         Kv kv = world.node(2).service(Kv.class);
         RangeRequest read = RangeRequest.newBuilder().setKey(PUT.getKey()).build();

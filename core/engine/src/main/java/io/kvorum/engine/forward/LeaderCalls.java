@@ -3,7 +3,6 @@ package io.kvorum.engine.forward;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.async.Completions;
-import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerCallException;
@@ -21,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Asks whoever leads, this member included, on one channel, and asks again after a pause until the time is over (R126).
@@ -36,7 +36,7 @@ public final class LeaderCalls {
 
     private final NodeRuntime runtime;
     private final Lane lane;
-    private final KnownLeader leader;
+    private final Supplier<Optional<MemberId>> leader;
     private final MemberId self;
     private final PeerChannel channel;
     private final PeerReceiver here;
@@ -63,7 +63,7 @@ public final class LeaderCalls {
     public LeaderCalls(
             NodeRuntime runtime,
             Lane lane,
-            KnownLeader leader,
+            Supplier<Optional<MemberId>> leader,
             MemberId self,
             PeerChannel channel,
             PeerReceiver here,
@@ -151,7 +151,7 @@ public final class LeaderCalls {
                 fail(new KvorumException(ErrorCode.STOPPED));
                 return;
             }
-            Optional<MemberId> target = leader.leader();
+            Optional<MemberId> target = leader.get();
             long left = deadline - runtime.clock().nanoseconds();
             if (left <= 0) {
                 fail(new KvorumException(target.isPresent() ? ErrorCode.TIMEOUT : ErrorCode.NO_LEADER));

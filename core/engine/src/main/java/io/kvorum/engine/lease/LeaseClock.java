@@ -126,6 +126,11 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
         }
     }
 
+    /** The lane of the leases' timers, which does not depend on the apply lane. */
+    public Lane lane() {
+        return lane;
+    }
+
     /** Gives a lease its full lifetime again, if it still lives. Any thread. */
     Renewal renew(TimedLease record) {
         while (term != 0) {

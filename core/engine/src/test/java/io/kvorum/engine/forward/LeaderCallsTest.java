@@ -182,7 +182,7 @@ class LeaderCallsTest {
         return new LeaderCalls(
                 runtime,
                 runtime.lane("calls", 16),
-                leader,
+                leader::leader,
                 SELF,
                 channel,
                 here,

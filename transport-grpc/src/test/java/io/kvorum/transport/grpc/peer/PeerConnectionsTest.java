@@ -207,6 +207,19 @@ class PeerConnectionsTest {
     }
 
     @Test
+    void aMemberIsReportedGoneIfItsNameDoesNotResolve() {
+        try (TestMember one = TestMember.started(1, urlOne)) {
+            one.transport.setPeers(TestMember.membership(urlOne, urlTwo));
+            try (TestMember two = TestMember.started(2, urlTwo)) {
+                one.sendUntilHeard(two, "hello");
+                // The top-level domain is reserved, and never resolves.
+                one.transport.setPeers(TestMember.membership(urlOne, "http://member-two.invalid:2380"));
+            }
+            Conditions.await(() -> one.gone.contains(new MemberId(2)));
+        }
+    }
+
+    @Test
     void aMemberIsReportedGoneOnlyAfterItHasStopped() {
         try (TestMember one = TestMember.started(1, urlOne)) {
             one.transport.setPeers(TestMember.membership(urlOne, urlTwo));

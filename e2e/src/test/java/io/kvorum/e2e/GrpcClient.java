@@ -23,8 +23,14 @@ public final class GrpcClient implements AutoCloseable {
     private static final long CALL_LIMIT_SECONDS = 30;
 
     private final ManagedChannel channel;
+    private final long callSeconds;
 
     public GrpcClient(String endpoint) {
+        this(endpoint, CALL_LIMIT_SECONDS);
+    }
+
+    public GrpcClient(String endpoint, long callSeconds) {
+        this.callSeconds = callSeconds;
         channel = NettyChannelBuilder.forTarget(endpoint.replace("http://", ""))
                 .usePlaintext()
                 .maxInboundMessageSize(LARGEST_MESSAGE)
@@ -47,15 +53,15 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     public KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_LIMIT_SECONDS, TimeUnit.SECONDS);
+        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(callSeconds, TimeUnit.SECONDS);
     }
 
     public KVGrpc.KVFutureStub kvLater() {
-        return KVGrpc.newFutureStub(channel).withDeadlineAfter(CALL_LIMIT_SECONDS, TimeUnit.SECONDS);
+        return KVGrpc.newFutureStub(channel).withDeadlineAfter(callSeconds, TimeUnit.SECONDS);
     }
 
     public LeaseGrpc.LeaseBlockingStub lease() {
-        return LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_LIMIT_SECONDS, TimeUnit.SECONDS);
+        return LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(callSeconds, TimeUnit.SECONDS);
     }
 
     public LeaseGrpc.LeaseStub leaseStreams() {
@@ -67,15 +73,15 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     public ClusterGrpc.ClusterBlockingStub cluster() {
-        return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_LIMIT_SECONDS, TimeUnit.SECONDS);
+        return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(callSeconds, TimeUnit.SECONDS);
     }
 
     public MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
-        return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_LIMIT_SECONDS, TimeUnit.SECONDS);
+        return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(callSeconds, TimeUnit.SECONDS);
     }
 
     public AuthGrpc.AuthBlockingStub auth() {
-        return AuthGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_LIMIT_SECONDS, TimeUnit.SECONDS);
+        return AuthGrpc.newBlockingStub(channel).withDeadlineAfter(callSeconds, TimeUnit.SECONDS);
     }
 
     /** Puts; gives the revision. */

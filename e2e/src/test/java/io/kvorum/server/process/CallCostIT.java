@@ -16,6 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class CallCostIT {
     private static final int SAMPLES = 3;
 
+    /** The debugger stops at each bytecode, so a call can take a minute on a busy machine. */
+    private static final long SINGLE_STEPPING_SECONDS = 300;
+
     @TempDir
     Path directory;
 
@@ -28,7 +31,7 @@ final class CallCostIT {
         try (ServerProcess server = ServerProcess.in(directory, "--client-transports=" + transport + ",http")
                         .variable("KVORUM_JAVA_OPTS", BytecodeCounter.option(port))
                         .start();
-                GrpcClient client = new GrpcClient(server.endpoint());
+                GrpcClient client = new GrpcClient(server.endpoint(), SINGLE_STEPPING_SECONDS);
                 WatchStream watch = client.watch()) {
             watch.create(WatchCreateRequest.newBuilder().setKey(GrpcClient.bytes("watched")))
                     .next();

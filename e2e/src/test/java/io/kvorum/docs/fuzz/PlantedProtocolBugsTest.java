@@ -120,6 +120,8 @@ final class PlantedProtocolBugsTest {
                         "PaxosProtocol",
                         "forwarder.readIndex(requestId);",
                         "replica.outbox().answerRead(requestId, commitIndex());"),
+                paxos("sends without end", "Phase2", "sendAll();", "sendAll(); beginRound();"),
+                paxos("fails an assertion", "Phase2", "sendAll();", "throw new AssertionError();"),
                 paxos(
                         "shares ballots",
                         "Quorums",

@@ -39,7 +39,7 @@ final class FuzzedCluster {
     private final Map<MemberId, Seen> seen = new HashMap<>();
     private final List<MemberDisk> joining = new ArrayList<>();
     private final Set<PeerMessage> arrivedSnapshots = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final List<Packet> createdInStep = new ArrayList<>();
+    private final Map<Packet.Series, Integer> createdInStep = new HashMap<>();
     private int stepId;
 
     /** A process as it was last inspected. */
@@ -67,7 +67,7 @@ final class FuzzedCluster {
         for (MemberId id : ids) {
             try {
                 start(Objects.requireNonNull(disks.get(id)));
-            } catch (RuntimeException thrown) {
+            } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
                 throw Violation.of(id, thrown);
             }
         }
@@ -122,7 +122,7 @@ final class FuzzedCluster {
             while (!joining.isEmpty()) {
                 start(joining.remove(0));
             }
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             throw Violation.of(step.member(), thrown);
         }
     }
@@ -173,7 +173,7 @@ final class FuzzedCluster {
     }
 
     private PeerMessage throughCodec(Packet packet) {
-        MessageCodec codec = setup.driver().codec();
+        MessageCodec codec = setup.drivers().apply(packet.to()).codec();
         MessageCodec.Encoded encoded = codec.encode(packet.message());
         ByteArrayOutputStream wire = new ByteArrayOutputStream();
         wire.writeBytes(encoded.head().toByteArray());
@@ -250,14 +250,8 @@ final class FuzzedCluster {
     }
 
     Packet packet(MemberId from, MemberId to, long term, PeerMessage message) {
-        Packet packet = new Packet(stepId, 0, from, to, term, message);
-        for (Packet earlier : createdInStep) {
-            if (earlier.resembles(packet)) {
-                packet = new Packet(stepId, earlier.ordinal() + 1, from, to, term, message);
-            }
-        }
-        createdInStep.add(packet);
-        return packet;
+        Packet.Series series = new Packet.Series(stepId, from, to, message.getClass());
+        return new Packet(series, createdInStep.merge(series, 1, Integer::sum), term, message);
     }
 
     void snapshotArrived(PeerMessage.SnapshotOffer offer) {

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 /** A member from a start to a crash. It carries out each {@link Ready} as the driver does, but syncs and background tasks wait for steps. */
 final class MemberProcess {
     /** Far more than the entries of a run. */
-    private static final int READIES_MAX = 100_000;
+    private static final int READIES_MAX = 5_000;
 
     final MemberId id;
     final Protocol protocol;
@@ -56,7 +56,7 @@ final class MemberProcess {
                 new SplittableRandom(setup.seed() * 1_000_003 + id.value() * 1_009 + incarnation),
                 disk.log.recover(applied, cluster.checks.membershipAt(applied)));
         lastWritten = startup.recovered().hardState();
-        protocol = setup.driver().newProtocol(startup);
+        protocol = setup.drivers().apply(id).newProtocol(startup);
         requests = new Requests(id, protocol, cluster.checks, cluster.observer);
         installed.ifPresent(protocol::foundInstalled);
         if (!disk.founder && protocol.membership().find(id).isEmpty()) {
@@ -73,11 +73,17 @@ final class MemberProcess {
     }
 
     /**
-     * A server exits when it has applied its own removal. The last two voters cannot always agree on that in time, so a member that has
-     * waited long for the other one stays.
+     * A server exits about an election timeout after its removal, once it knows another leader. The last two voters cannot always agree
+     * on a removal in time, so here a member that has waited long stays.
      */
     boolean exits() {
-        return removed && ticksSinceRemoval < 5 * Setup.ELECTION_TICKS;
+        return removed
+                && ticksSinceRemoval >= Setup.ELECTION_TICKS
+                && ticksSinceRemoval < 5 * Setup.ELECTION_TICKS
+                && protocol.leaderView()
+                        .leader()
+                        .filter(leader -> !leader.equals(id))
+                        .isPresent();
     }
 
     boolean hasUnsynced() {

@@ -6,16 +6,18 @@ import io.kvorum.spi.MemberId;
 /**
  * A message in the network.
  *
- * @param step the step that created it, which identifies it in a replay together with the two members, the message's class and the ordinal
- * @param ordinal counts the step's messages of this class to this receiver
+ * @param ordinal within the series; the two identify the message in a replay
  * @param term the sender's at that time
  */
-record Packet(int step, int ordinal, MemberId from, MemberId to, long term, PeerMessage message) {
-    /** Whether only the ordinal tells the two apart. */
-    boolean resembles(Packet other) {
-        return step == other.step
-                && from.equals(other.from)
-                && to.equals(other.to)
-                && message.getClass() == other.message.getClass();
+record Packet(Series series, int ordinal, long term, PeerMessage message) {
+    /** The messages of one class that one step creates between two members. */
+    record Series(int step, MemberId from, MemberId to, Class<?> type) {}
+
+    MemberId from() {
+        return series.from();
+    }
+
+    MemberId to() {
+        return series.to();
     }
 }

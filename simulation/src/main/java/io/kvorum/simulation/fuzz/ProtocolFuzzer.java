@@ -1,5 +1,6 @@
 package io.kvorum.simulation.fuzz;
 
+import io.kvorum.replication.driver.DriverSettings;
 import io.kvorum.replication.driver.ProtocolDriver;
 import io.kvorum.simulation.Coverage;
 import io.kvorum.simulation.Situation;
@@ -20,9 +21,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Searches a protocol of the replication library for safety and liveness bugs. Each seed runs a small cluster for some hundred steps, such as
@@ -36,7 +40,7 @@ public final class ProtocolFuzzer {
     /** Most bugs show soonest with three members. */
     private static final List<Integer> SIZES = List.of(3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 5, 5, 4, 2, 1);
 
-    private final ProtocolDriver driver;
+    private final Function<MemberId, ProtocolDriver> drivers;
     private final boolean changesMembers;
     private final List<Integer> sizes;
 
@@ -50,8 +54,8 @@ public final class ProtocolFuzzer {
     /** @param seeds the number that ran; a search ends at its first failure */
     public record Result(long seeds, Coverage coverage, Optional<Failure> failure) {}
 
-    private ProtocolFuzzer(ProtocolDriver driver, boolean changesMembers, List<Integer> sizes) {
-        this.driver = driver;
+    private ProtocolFuzzer(Function<MemberId, ProtocolDriver> drivers, boolean changesMembers, List<Integer> sizes) {
+        this.drivers = drivers;
         this.changesMembers = changesMembers;
         this.sizes = sizes;
     }
@@ -64,19 +68,30 @@ public final class ProtocolFuzzer {
      * @throws IllegalArgumentException if a setting is unknown or invalid
      */
     public static Optional<ProtocolFuzzer> of(ConsensusFactory factory, Map<String, String> settings) {
-        Config config = Parts.consensusConfig(factory, settings);
-        try (Consensus consensus = factory.create(config, unusedContext(factory))) {
-            return consensus instanceof ProtocolDriver driver
-                    ? Optional.of(new ProtocolFuzzer(driver, factory.supportsMembershipChanges(), SIZES))
-                    : Optional.empty();
+        // Timeouts that a protocol reads from its settings must match the ticks that it gets.
+        Map<String, String> all = new HashMap<>(settings);
+        if (factory.configKeys().containsAll(List.of(DriverSettings.HEARTBEAT, DriverSettings.ELECTION))) {
+            all.put(DriverSettings.HEARTBEAT.name(), "100");
+            all.put(DriverSettings.ELECTION.name(), Integer.toString(100 * Setup.ELECTION_TICKS));
         }
+        Config config = Parts.consensusConfig(factory, all);
+        try (Consensus consensus = factory.create(config, unusedContext(factory, new MemberId(1)))) {
+            if (!(consensus instanceof ProtocolDriver)) {
+                return Optional.empty();
+            }
+        }
+        Map<MemberId, ProtocolDriver> drivers = new ConcurrentHashMap<>();
+        return Optional.of(new ProtocolFuzzer(
+                member -> drivers.computeIfAbsent(
+                        member, id -> (ProtocolDriver) factory.create(config, unusedContext(factory, id))),
+                factory.supportsMembershipChanges(),
+                SIZES));
     }
 
     /** The consensus is never started. */
-    private static FixedConsensusContext unusedContext(ConsensusFactory factory) {
+    private static FixedConsensusContext unusedContext(ConsensusFactory factory, MemberId id) {
         Simulation simulation = new Simulation(1);
         SimulatedRuntime runtime = new SimulatedRuntime(simulation, "fuzzer", Path.of("fuzzer"));
-        MemberId id = new MemberId(1);
         return new FixedConsensusContext(
                 runtime,
                 id,
@@ -97,16 +112,16 @@ public final class ProtocolFuzzer {
         if (members < 1 || members > 9) {
             throw new IllegalArgumentException("a cluster must have 1 to 9 members, not " + members);
         }
-        return new ProtocolFuzzer(driver, changesMembers, List.of(members));
+        return new ProtocolFuzzer(drivers, changesMembers, List.of(members));
     }
 
-    /** Runs consecutive seeds on this thread, up to the first that fails. */
+    /** Runs consecutive seeds on this thread, up to the first that fails. Unless their size is fixed, only clusters of three must be able to start. */
     public Result search(long firstSeed, long seeds) {
         Coverage coverage = new Coverage();
         for (long i = 0; i < seeds; i++) {
-            Setup setup = Setup.draw(driver, firstSeed + i, sizes, changesMembers);
+            Setup setup = Setup.draw(drivers, firstSeed + i, sizes, changesMembers);
             Run run = Run.search(setup, coverage);
-            if (run.violation().isPresent()) {
+            if (run.violation().isPresent() && !(run.refusedToFound() && sizes.size() > 1 && setup.members() != 3)) {
                 return new Result(i + 1, coverage, Optional.of(explain(setup, run)));
             }
         }

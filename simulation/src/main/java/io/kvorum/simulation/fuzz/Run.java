@@ -1,6 +1,7 @@
 package io.kvorum.simulation.fuzz;
 
 import io.kvorum.simulation.Coverage;
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ConsensusStatus.Role;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class Run implements Observer {
     private final List<Step> executed = new ArrayList<>();
 
     /** Only in a replay. */
-    private @Nullable Map<Integer, List<Packet>> sentByStep;
+    private @Nullable Map<Packet.Series, List<Packet>> sentBySeries;
 
     private int stepsBeforeRecovery;
     private @Nullable Recovery recovery;
@@ -44,7 +45,7 @@ final class Run implements Observer {
     /** @param recoveryTimeouts the election timeouts that the {@link Recovery} after the steps may take; 0 for none */
     static Run replay(Setup setup, List<Step> steps, int recoveryTimeouts, Observer listener) {
         Run run = new Run(setup, listener, new Coverage());
-        run.sentByStep = new HashMap<>();
+        run.sentBySeries = new HashMap<>();
         return run.perform(
                 recoveryTimeouts, () -> steps.forEach(step -> run.resolve(step).ifPresent(run::execute)));
     }
@@ -52,11 +53,11 @@ final class Run implements Observer {
     /** A recorded delivery gets the corresponding message of this run, if there is one. */
     private Optional<Step> resolve(Step step) {
         Packet recorded = step.packet();
-        if (recorded == null || sentByStep == null) {
+        if (recorded == null || sentBySeries == null) {
             return Optional.of(step);
         }
-        return sentByStep.getOrDefault(recorded.step(), List.of()).stream()
-                .filter(packet -> packet.resembles(recorded) && packet.ordinal() == recorded.ordinal())
+        return sentBySeries.getOrDefault(recorded.series(), List.of()).stream()
+                .filter(packet -> packet.ordinal() == recorded.ordinal())
                 .findFirst()
                 .map(packet -> new Step(step.id(), step.kind(), step.member(), 0, packet, step.batched()));
     }
@@ -87,6 +88,14 @@ final class Run implements Observer {
         return violation;
     }
 
+    /** Whether a founder did not start, for example because the protocol needs another number of members. */
+    boolean refusedToFound() {
+        return executed.isEmpty()
+                && violation
+                        .map(Violation::rule)
+                        .equals(Optional.of("unexpected " + ComponentException.class.getSimpleName()));
+    }
+
     /** Whether the violation is that the {@link Recovery} did not succeed. */
     boolean failedToRecover() {
         return recovery != null && violation.map(Violation::rule).equals(Optional.of(Recovery.RULE));
@@ -99,9 +108,9 @@ final class Run implements Observer {
 
     @Override
     public void sent(Packet packet) {
-        if (sentByStep != null) {
-            sentByStep
-                    .computeIfAbsent(packet.step(), first -> new ArrayList<>())
+        if (sentBySeries != null) {
+            sentBySeries
+                    .computeIfAbsent(packet.series(), first -> new ArrayList<>())
                     .add(packet);
         }
         if (recovery != null) {

@@ -2,20 +2,22 @@ package io.kvorum.simulation.fuzz;
 
 import io.kvorum.replication.driver.ProtocolDriver;
 import io.kvorum.replication.protocol.Limits;
+import io.kvorum.spi.MemberId;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
  * The cluster and the limits that a seed draws.
  *
- * @param driver only supplies protocols and their codec
+ * @param drivers supply each member's protocols and their codec, and never run
  * @param members the voters at the start
  * @param batchesMax the unsynced batches above which the log takes no more
  * @param encodes whether messages pass through the codec, which is slow
  */
 record Setup(
-        ProtocolDriver driver,
+        Function<MemberId, ProtocolDriver> drivers,
         long seed,
         int members,
         int learners,
@@ -29,10 +31,11 @@ record Setup(
 
     private static final int LARGE = 1 << 20;
 
-    static Setup draw(ProtocolDriver driver, long seed, List<Integer> sizes, boolean mayChangeMembers) {
+    static Setup draw(
+            Function<MemberId, ProtocolDriver> drivers, long seed, List<Integer> sizes, boolean mayChangeMembers) {
         RandomGenerator random = new SplittableRandom(seed).split();
         return new Setup(
-                driver,
+                drivers,
                 seed,
                 sizes.get(random.nextInt(sizes.size())),
                 mayChangeMembers ? oneOf(random, 0, 0, 1) : 0,

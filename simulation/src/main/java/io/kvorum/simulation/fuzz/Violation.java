@@ -18,7 +18,7 @@ final class Violation extends RuntimeException {
     }
 
     /** In a server, the exception would stop the member, or make it warn about an intruder. */
-    static Violation of(MemberId member, RuntimeException thrown) {
+    static Violation of(MemberId member, Throwable thrown) {
         if (thrown instanceof Violation violation) {
             return violation;
         }

@@ -26,15 +26,19 @@ final class JsonInteger {
             case UINT32, UINT64, FIXED32, FIXED64 -> false;
             default -> true;
         };
-        if (in.currentToken() != JsonToken.VALUE_STRING) {
+        if (in.currentToken() != JsonToken.VALUE_STRING && in.currentToken() != JsonToken.FIELD_NAME) {
             return read(in, signed, bits);
         }
         String text = in.getText();
-        if (text.length() > LENGTH_MAX || !NUMBER.matcher(text).matches()) {
+        if (!isNumber(text)) {
             throw JsonSyntaxException.at(
                     in, "invalid value for " + field.getName() + ": \"" + MessageReader.shortened(text) + "\"");
         }
         return parse(in, text, signed, bits);
+    }
+
+    static boolean isNumber(String text) {
+        return text.length() <= LENGTH_MAX && NUMBER.matcher(text).matches();
     }
 
     /** The token, which must be a number. */

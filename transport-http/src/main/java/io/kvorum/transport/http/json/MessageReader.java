@@ -216,6 +216,10 @@ public final class MessageReader {
                 }
                 return;
             }
+            if (field.isMapField()) {
+                entries(builder, field, depthLeft);
+                return;
+            }
             require(JsonToken.START_ARRAY, "[");
             while (in.nextToken() != JsonToken.END_ARRAY) {
                 Object value = value(builder, field, depthLeft);
@@ -226,6 +230,38 @@ public final class MessageReader {
             if (builder.getRepeatedFieldCount(field) == 0) {
                 noteEmptyList(builder, field);
             }
+        }
+
+        private void entries(Message.Builder builder, FieldDescriptor map, int depthLeft) throws IOException {
+            FieldDescriptor keyField = map.getMessageType().findFieldByName("key");
+            FieldDescriptor valueField = map.getMessageType().findFieldByName("value");
+            require(JsonToken.START_OBJECT, "{");
+            while (in.nextToken() != JsonToken.END_OBJECT) {
+                payFor(++messages);
+                Message.Builder entry = builder.newBuilderForField(map).setField(keyField, key(keyField));
+                in.nextToken();
+                Object value = value(entry, valueField, depthLeft);
+                if (value != null) {
+                    builder.addRepeatedField(
+                            map, entry.setField(valueField, value).build());
+                }
+            }
+        }
+
+        /** The key of a map is a name in JSON, whatever its type. */
+        private Object key(FieldDescriptor field) throws IOException {
+            String name = in.currentName();
+            return switch (field.getJavaType()) {
+                case INT -> Integer.valueOf((int) JsonInteger.read(in, field, 32));
+                case LONG -> Long.valueOf(JsonInteger.read(in, field, 64));
+                case BOOLEAN -> {
+                    if (!name.equals("true") && !name.equals("false")) {
+                        throw JsonSyntaxException.at(in, "expected true or false");
+                    }
+                    yield Boolean.valueOf(name);
+                }
+                default -> utf8(name).toStringUtf8();
+            };
         }
 
         /** Messages for which an empty list is not the same as none have a flag beside it, such as {@code roles_given}. */
@@ -255,7 +291,8 @@ public final class MessageReader {
                 case ENUM -> enumValue(field.getEnumType());
                 case INT -> (int) JsonInteger.read(in, field, 32);
                 case LONG -> JsonInteger.read(in, field, 64);
-                case FLOAT, DOUBLE -> throw new IllegalStateException("unsupported field type " + field.getType());
+                case FLOAT -> (float) JsonFloat.read(in, Float.MAX_VALUE);
+                case DOUBLE -> JsonFloat.read(in, Double.MAX_VALUE);
             };
         }
 

@@ -3,6 +3,7 @@ package io.kvorum.transport.http.json;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -65,7 +66,10 @@ public final class MessageWriter {
             AnswerFields next = fields.next();
             text(out, (first ? "\"" : ",\"") + next.field().getName() + "\":");
             rest.push(members(fields, false));
-            if (next.field().isRepeated()) {
+            if (next.field().isMapField()) {
+                out.writeByte('{');
+                rest.push(entries(((List<?>) next.value()).iterator(), true));
+            } else if (next.field().isRepeated()) {
                 out.writeByte('[');
                 rest.push(elements(next.field(), ((List<?>) next.value()).iterator(), true));
             } else {
@@ -88,6 +92,26 @@ public final class MessageWriter {
         };
     }
 
+    private Step entries(Iterator<?> entries, boolean first) {
+        return out -> {
+            if (!entries.hasNext()) {
+                out.writeByte('}');
+                return;
+            }
+            Message entry = (Message) entries.next();
+            FieldDescriptor key = entry.getDescriptorForType().findFieldByName("key");
+            FieldDescriptor value = entry.getDescriptorForType().findFieldByName("value");
+            // Strings and 64-bit numbers bring their own quotes.
+            boolean quoted = key.getJavaType() == FieldDescriptor.JavaType.STRING
+                    || key.getJavaType() == FieldDescriptor.JavaType.LONG;
+            text(out, (first ? "" : ",") + (quoted ? "" : "\""));
+            value(out, key, entry.getField(key));
+            text(out, quoted ? ":" : "\":");
+            rest.push(entries(entries, false));
+            value(out, value, entry.getField(value));
+        };
+    }
+
     private void value(ByteBuf out, FieldDescriptor field, Object value) {
         switch (field.getType()) {
             case MESSAGE, GROUP -> rest.push(object(value));
@@ -101,7 +125,8 @@ public final class MessageWriter {
             case UINT64, FIXED64 -> text(out, '"' + Long.toUnsignedString((Long) value) + '"');
             case INT64, SINT64, SFIXED64 -> text(out, "\"" + value + '"');
             case UINT32, FIXED32 -> text(out, Integer.toUnsignedString((Integer) value));
-            case INT32, SINT32, SFIXED32, BOOL, FLOAT, DOUBLE -> text(out, value.toString());
+            case INT32, SINT32, SFIXED32, BOOL -> text(out, value.toString());
+            case FLOAT, DOUBLE -> text(out, JsonFloat.write((Number) value));
         }
     }
 

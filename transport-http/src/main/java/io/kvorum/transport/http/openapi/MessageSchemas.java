@@ -91,7 +91,12 @@ final class MessageSchemas {
     }
 
     private void writeField(JsonGenerator out, FieldDescriptor field) throws IOException {
-        if (field.isRepeated()) {
+        if (field.isMapField()) {
+            out.writeStringField("type", "object");
+            out.writeObjectFieldStart("additionalProperties");
+            writeType(out, field.getMessageType().findFieldByName("value"));
+            out.writeEndObject();
+        } else if (field.isRepeated()) {
             out.writeStringField("type", "array");
             out.writeObjectFieldStart("items");
             writeType(out, field);

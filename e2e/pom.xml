@@ -257,6 +257,29 @@
 
   <build>
     <plugins>
+      <!-- The services of the tests and examples, whose .proto files are beside their classes -->
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>generate-protobuf</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>test-services</id>
+            <goals>
+              <goal>generate-test</goal>
+            </goals>
+            <configuration>
+              <sourceDirectories>
+                <sourceDirectory>${project.basedir}/src/test/java</sourceDirectory>
+              </sourceDirectories>
+              <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- There is nothing to put into a jar -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

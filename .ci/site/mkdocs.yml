@@ -74,6 +74,7 @@ nav:
           - plugins/interceptor.md
           - plugins/authenticator.md
           - plugins/exporter.md
+          - plugins/service.md
       - custom-server.md
       - spi-policy.md
   - Benchmarks: benchmarks.md

@@ -30,6 +30,7 @@
     <module>exporter</module>
     <module>interceptor</module>
     <module>authenticator</module>
+    <module>service</module>
   </modules>
 
   <build>

@@ -3,6 +3,7 @@
   Turns an example of the pages into the templates of an archetype, so that there is one copy of it, which is compiled and tested.
   The POM of each archetype sets:
     example.sources, example.tests   its files
+    example.protos                   optional: its .proto files
     example.package                  optional: their package below io.kvorum.docs
     example.prefix                   of its classes; becomes "My"
     example.name                     of its part; becomes the artifact's id
@@ -56,11 +57,13 @@
         <filter token="simulated" value="${simulated}"/>
         <filter token="hdrhistogram.version" value="${hdrhistogram.version}"/>
         <filter token="picocli.version" value="${picocli.version}"/>
+        <filter token="protoc.version" value="${protoc.version}"/>
         <filter token="version" value="${project.version}"/>
       </filterset>
     </copy>
     <adopt files="${example.sources}" folder="src/main/java"/>
     <adopt files="${example.tests}" folder="src/test/java"/>
+    <adopt if:set="example.protos" files="${example.protos}" folder="src/main/proto"/>
     <replace if:set="gap.code" dir="${templates}/src/main/java" token="${gap.code}" value="${gap.replacement}" encoding="UTF-8" failOnNoReplacements="true"/>
   </target>
 </project>

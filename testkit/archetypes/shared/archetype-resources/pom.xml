@@ -18,7 +18,7 @@
       <version>${kvorum.version}</version>
       <scope>provided</scope>
     </dependency>
-#if ("@archetype@" == "kvorum-archetype-client-transport" || "@archetype@" == "kvorum-archetype-interceptor")
+#if ("@point@" == "client-transport" || "@point@" == "interceptor" || "@point@" == "service")
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-api</artifactId>
@@ -98,6 +98,27 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
       </plugin>
+#if ("@point@" == "service")
+      <!-- Generates the messages. protoc must not be newer than the server's Protobuf library -->
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <version>3.10.3</version>
+        <configuration>
+          <protocVersion>@protoc.version@</protocVersion>
+          <sourceDirectories>
+            <sourceDirectory>src/main/proto</sourceDirectory>
+          </sourceDirectories>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+#end
       <!-- Builds the folder for a server's plugins/: this jar and its runtime dependencies. No versions in the names, so an upgrade
            replaces the old jar -->
       <plugin>

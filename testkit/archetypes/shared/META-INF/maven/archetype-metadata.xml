@@ -16,5 +16,8 @@
     <fileSet filtered="true" packaged="false" encoding="UTF-8">
       <directory>src/main/resources</directory>
     </fileSet>
+    <fileSet filtered="true" packaged="false" encoding="UTF-8">
+      <directory>src/main/proto</directory>
+    </fileSet>
   </fileSets>
 </archetype-descriptor>

@@ -56,7 +56,7 @@ final class ArchitectureTest {
             .that()
             .resideInAPackage("io.kvorum.spi..")
             .and()
-            .resideOutsideOfPackages("io.kvorum.spi.client..", "io.kvorum.spi.interceptor..")
+            .resideOutsideOfPackages("io.kvorum.spi.client..", "io.kvorum.spi.interceptor..", "io.kvorum.spi.service..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify.annotations", "io.kvorum.spi..");
@@ -71,11 +71,11 @@ final class ArchitectureTest {
 
     /** Authors of other parts run the contract kit without the api and its libraries. */
     @ArchTest
-    static final ArchRule theContractKitNamesTheApiForClientTransportsAndInterceptorsOnly = noClasses()
+    static final ArchRule theContractKitNamesTheApiOnlyForPluginsThatHandleCalls = noClasses()
             .that()
             .resideInAPackage("io.kvorum.tck..")
             .and()
-            .resideOutsideOfPackages("io.kvorum.tck.client..", "io.kvorum.tck.interceptor..")
+            .resideOutsideOfPackages("io.kvorum.tck.client..", "io.kvorum.tck.interceptor..", "io.kvorum.tck.service..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.kvorum.api..", "io.kvorum.spi.client..", "com.google.protobuf..");

@@ -26,6 +26,7 @@ final class NamesTest {
             "docs/plugins/README.md",
             "docs/plugins/authenticator.md",
             "docs/plugins/client-transport.md",
+            "docs/plugins/service.md",
             "docs/plugins/consensus.md",
             "docs/plugins/interceptor.md",
             "docs/plugins/peer-transport.md",

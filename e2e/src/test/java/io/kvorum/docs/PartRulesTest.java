@@ -27,7 +27,8 @@ final class PartRulesTest {
                 "client-transport",
                 "exporter",
                 "interceptor",
-                "authenticator")) {
+                "authenticator",
+                "service")) {
             rules.addAll(
                     rows(ROW, Page.of("docs/plugins/" + port + ".md").text().replace("`", "")));
         }

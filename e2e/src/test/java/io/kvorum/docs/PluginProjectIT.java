@@ -92,7 +92,8 @@ final class PluginProjectIT {
         "client-transport, CLI-1",
         "interceptor, INT-1",
         "authenticator, AUT-5",
-        "exporter, EXP-5"
+        "exporter, EXP-5",
+        "service, SVC-3"
     })
     void aNewProjectPassesTheKitButForTheDecisionThatIsLeftToItsAuthor(String point, String rule) {
         assertThat(command(point)).isEqualTo(command("storage").replace("archetype-storage", "archetype-" + point));

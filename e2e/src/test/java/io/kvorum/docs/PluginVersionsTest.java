@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * on machines where it was left by chance.
  */
 final class PluginVersionsTest {
-    private static final Pattern PLUGIN =
-            Pattern.compile("<artifactId>(maven-[a-z]+-plugin)</artifactId>\\s*<version>([^<]+)</version>");
+    private static final Pattern PLUGIN = Pattern.compile(
+            "<artifactId>(maven-[a-z]+-plugin|protobuf-maven-plugin)</artifactId>\\s*<version>([^<]+)</version>");
 
     static Stream<Path> poms() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/it"))) {

@@ -6,6 +6,7 @@ import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.spi.export.ExporterFactory;
 import io.kvorum.spi.interceptor.InterceptorFactory;
 import io.kvorum.spi.peer.PeerTransportFactory;
+import io.kvorum.spi.service.ServiceFactory;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.wal.WalFactory;
 import java.util.List;
@@ -63,6 +64,16 @@ public interface KvorumPlugin {
 
     /** Exporters; any number of them, selected by {@code --exporters}. */
     default List<ExporterFactory> exporterFactories() {
+        return List.of();
+    }
+
+    /**
+     * Services; any number of them, selected by {@code --services}.
+     *
+     * @since 1.14
+     */
+    @Experimental
+    default List<ServiceFactory> serviceFactories() {
         return List.of();
     }
 }

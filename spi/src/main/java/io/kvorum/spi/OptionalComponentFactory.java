@@ -4,7 +4,7 @@ import io.kvorum.spi.config.ConfigKey;
 import java.util.function.Predicate;
 
 /**
- * Creates a component that a member can run without: an interceptor, an authenticator or an exporter. Such components are selected
+ * Creates a component that a member can run without: an interceptor, an authenticator, an exporter or a service. Such components are selected
  * by a list of names, for example {@code --interceptors=audit,rate-limit}.
  *
  * <p>A consensus factory may implement this interface too. If it enables itself, it replaces the default consensus plug-in, as

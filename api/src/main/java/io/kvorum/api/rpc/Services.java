@@ -1,8 +1,14 @@
 package io.kvorum.api.rpc;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.answer.Answer;
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -58,6 +65,69 @@ public final class Services {
         Map<Class<?>, Object> changed = new HashMap<>(services);
         find(service).ifPresent(present -> changed.put(service, change.apply(present)));
         return new Services(changed, rpcs);
+    }
+
+    /**
+     * The same services and one more, with its RPCs.
+     *
+     * @throws IllegalStateException if there is one of this type already
+     * @since 1.14
+     */
+    public <S> Services with(Class<S> service, S implementation, List<Rpc<?, ?, ?>> itsRpcs) {
+        Builder more = builder();
+        more.services.putAll(services);
+        more.rpcs.clear();
+        more.rpcs.addAll(rpcs);
+        more.rpcs.addAll(itsRpcs);
+        return more.add(service, implementation).build();
+    }
+
+    /**
+     * Calls a unary RPC by name, as a client does. The caller's message classes need not be the service's, so this also reaches a plug-in in
+     * another class loader. An unknown name fails the call with {@code UNIMPLEMENTED}.
+     *
+     * @param method as in gRPC, such as {@code counter.Counter/Add}
+     * @param response the parser of the method's response
+     * @since 1.14
+     */
+    public <A> void call(String method, RequestContext context, Message request, Parser<A> response, Reply<A> reply) {
+        Optional<Rpc<?, ?, ?>> named = rpcs.stream()
+                .filter(rpc -> rpc.call() instanceof Rpc.Unary
+                        && method.equals(rpc.method().getService().getFullName() + "/"
+                                + rpc.method().getName())
+                        && find(rpc.service()).isPresent())
+                .findFirst();
+        if (named.isEmpty()) {
+            reply.fail(
+                    KvorumException.withText(StatusCode.UNIMPLEMENTED, "unknown unary method " + method, Retry.NEVER));
+            return;
+        }
+        Reply<Object> encoded = Reply.of(
+                result -> parse(
+                        response,
+                        result instanceof Answer<?> answer ? answer.toByteArray() : ((Message) result).toByteArray(),
+                        reply::complete,
+                        reply),
+                reply::fail);
+        parse(
+                named.get().request().getParserForType(),
+                request.toByteArray(),
+                own -> call(named.get(), context, own, encoded),
+                reply);
+    }
+
+    private static <M> void parse(Parser<M> parser, byte[] bytes, Consumer<M> next, Reply<?> reply) {
+        M message;
+        try {
+            message = parser.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException mismatch) {
+            reply.fail(KvorumException.withText(
+                    StatusCode.INTERNAL,
+                    "a message has another type than the method: " + mismatch.getMessage(),
+                    Retry.NEVER));
+            return;
+        }
+        next.accept(message);
     }
 
     /**

@@ -58,7 +58,8 @@ record Project(List<TestResult> tests, ClassLoader loader, List<Component> compo
             new ExtensionPoint("client-transports", "ClientTransportContract", KvorumPlugin::clientTransportFactories),
             new ExtensionPoint("interceptors", "InterceptorContract", KvorumPlugin::interceptorFactories),
             new ExtensionPoint("authenticators", "AuthenticatorContract", KvorumPlugin::authenticatorFactories),
-            new ExtensionPoint("exporters", "ExporterContract", KvorumPlugin::exporterFactories));
+            new ExtensionPoint("exporters", "ExporterContract", KvorumPlugin::exporterFactories),
+            new ExtensionPoint("services", "ServiceContract", KvorumPlugin::serviceFactories));
 
     static Project read(Path testReports, Path classes) throws IOException {
         List<URL> classPath = new ArrayList<>(List.of(classes.toUri().toURL()));

@@ -22,7 +22,7 @@ record DeclaredRpcs(CallGate calls) {
         return services.withRpcs(rpc -> ETCD.contains(rpc) ? rpc : judged(rpc));
     }
 
-    private <S, Q extends Message, A> Rpc<S, Q, A> judged(Rpc<S, Q, A> rpc) {
+    <S, Q extends Message, A> Rpc<S, Q, A> judged(Rpc<S, Q, A> rpc) {
         return new Rpc<>(rpc.method(), rpc.service(), rpc.need(), rpc.request(), judgedCall(rpc), rpc.paths());
     }
 

@@ -5,6 +5,7 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.rpc.Need;
+import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.apply.Applier;
 import io.kvorum.engine.auth.OutsideUsers;
@@ -376,6 +377,11 @@ public final class Engine {
      */
     public Services judged(Services services) {
         return new DeclaredRpcs(calls).judged(services);
+    }
+
+    /** The same for one RPC. */
+    public Rpc<?, ?, ?> judged(Rpc<?, ?, ?> rpc) {
+        return new DeclaredRpcs(calls).judged(rpc);
     }
 
     /** What transports call. After {@link #start}. */

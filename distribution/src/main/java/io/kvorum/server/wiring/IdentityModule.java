@@ -6,8 +6,12 @@ import com.google.inject.Singleton;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
 import io.kvorum.server.bootstrap.Birth;
+import io.kvorum.server.config.Configuration;
 import io.kvorum.server.directory.DataDirectory;
+import io.kvorum.server.hosting.PluginServices;
 import io.kvorum.server.interception.Interceptors;
+import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
 
 /** The bindings that depend on the member's identity, which the life cycle determines. */
 final class IdentityModule extends AbstractModule {
@@ -33,7 +37,19 @@ final class IdentityModule extends AbstractModule {
     /** The services for transports and embedding programs. Available once the engine has started. */
     @Provides
     @Singleton
-    Services services(Engine engine, Authenticators authenticators, Interceptors interceptors) {
-        return authenticators.before(interceptors, engine).wrap(engine.services(), engine::userOf);
+    Services services(
+            Engine engine,
+            Authenticators authenticators,
+            Interceptors configured,
+            Configuration configuration,
+            ThreadedNodeRuntime runtime,
+            OpenResources resources) {
+        Interceptors interceptors = authenticators.before(configured, engine);
+        return PluginServices.addTo(
+                interceptors.wrap(engine.services(), engine::userOf),
+                rpc -> interceptors.wrap(engine.judged(rpc), engine::userOf),
+                configuration,
+                runtime,
+                resources);
     }
 }

@@ -65,9 +65,16 @@ final class AuditedFields {
     /** In hexadecimal, as {@code etcdctl} shows them. */
     private static final Set<String> IDS = Set.of("ID", "lease", "memberID", "targetID");
 
+    /** In a plug-in's message, a field with one of these names may hold a secret. */
+    private static final Set<String> KNOWN_PACKAGES =
+            Set.of("authpb", "etcdserverpb", "kvorumpb", "v2pb", "v3electionpb", "v3lockpb");
+
     private AuditedFields() {}
 
     static void write(JsonLine line, Message message) {
+        if (!KNOWN_PACKAGES.contains(message.getDescriptorForType().getFile().getPackage())) {
+            return;
+        }
         for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
             FieldDescriptor field = entry.getKey();
             if (line.length() > LINE_LENGTH_MAX) {

@@ -36,7 +36,10 @@ final class ReadOnlyCalls {
 
     static boolean includes(Call call) {
         return METHODS.contains(call.method())
-                || call.request(Object.class).filter(ReadOnlyCalls::onlyReads).isPresent();
+                || (call.method().startsWith("etcdserverpb.")
+                        && call.request(Object.class)
+                                .filter(ReadOnlyCalls::onlyReads)
+                                .isPresent());
     }
 
     private static boolean onlyReads(Object request) {

@@ -136,6 +136,9 @@ final class HttpClientTransport implements ClientTransport {
             router.pages(v2.pages());
             v2.trees().forEach(router::tree);
         }
+        if (gateway != null) {
+            gateway.plainRoutes().forEach(router::pluginPage);
+        }
         return router;
     }
 

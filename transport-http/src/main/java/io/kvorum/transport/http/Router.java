@@ -1,5 +1,6 @@
 package io.kvorum.transport.http;
 
+import io.kvorum.spi.ComponentException;
 import io.kvorum.transport.http.console.ConsolePages;
 import io.kvorum.transport.http.exchange.HttpAnswer;
 import io.kvorum.transport.http.exchange.HttpExchange;
@@ -15,6 +16,10 @@ final class Router implements HttpHandler {
     private static final List<String> PREFIXES = List.of("/v3/", "/v3beta/", "/v3alpha/");
 
     private static final String CONSOLE = "/ui";
+
+    /** Also while their features are disabled. */
+    private static final List<String> RESERVED =
+            List.of("/v2/", "/v3/", "/v3beta/", "/v3alpha/", CONSOLE + "/", "/debug/");
 
     private final Map<String, HttpHandler> pages = new HashMap<>();
 
@@ -47,6 +52,19 @@ final class Router implements HttpHandler {
         pages.put(path, handler);
         trees.put(path + "/", handler);
         return this;
+    }
+
+    /**
+     * Adds a plug-in's route, after all other pages.
+     *
+     * @throws ComponentException if the path is the server's
+     */
+    void pluginPage(String path, HttpHandler handler) {
+        if (page(path) != null || RESERVED.stream().anyMatch((path + "/")::startsWith)) {
+            throw new ComponentException(
+                    "a service declares the HTTP path " + path + ", which belongs to the server; choose another");
+        }
+        pages.put(path, handler);
     }
 
     /** Adds the console, if its files are on the class path. */

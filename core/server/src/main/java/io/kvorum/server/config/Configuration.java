@@ -37,7 +37,7 @@ public final class Configuration {
      *
      * @param wal empty if the consensus algorithm keeps no log
      * @param peerTransport empty if there are no other members to talk to
-     * @param optional the interceptors, authenticators and exporters
+     * @param optional the interceptors, authenticators, exporters and services
      */
     public record ChosenParts(
             Part consensus,
@@ -51,7 +51,7 @@ public final class Configuration {
             optional = List.copyOf(optional);
         }
 
-        /** The selected interceptors, authenticators or exporters, in order. */
+        /** The selected interceptors, authenticators, exporters or services, in order. */
         public List<Part> of(Port port) {
             return optional.stream().filter(part -> part.port() == port).toList();
         }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Selects the interceptors, authenticators and exporters: those that enable themselves, then those that a list names. */
+/** Selects the interceptors, authenticators, exporters and services: those that enable themselves, then those that a list names. */
 record OptionalComponents(PluginRegistry registry, Config values, Map<String, Given> given, Findings findings) {
     List<Part> select() {
         List<Part> selected = new ArrayList<>(select(Port.INTERCEPTOR, PartSettings.INTERCEPTORS));
@@ -24,6 +24,7 @@ record OptionalComponents(PluginRegistry registry, Config values, Map<String, Gi
         requireInstalled(LogSettings.ENABLE_DISTRIBUTED_TRACING, "tracing");
         selected.addAll(select(Port.AUTHENTICATOR, PartSettings.AUTHENTICATORS));
         selected.addAll(select(Port.EXPORTER, PartSettings.EXPORTERS));
+        selected.addAll(select(Port.SERVICE, PartSettings.SERVICES));
         return selected;
     }
 

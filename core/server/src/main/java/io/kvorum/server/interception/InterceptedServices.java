@@ -45,14 +45,34 @@ final class InterceptedServices {
         return wrapped;
     }
 
+    /** Wraps the row of a plug-in's RPC, whose service cannot be looked up. */
+    static <S, Q extends Message, A> Rpc.Call<S, Q, A> of(Rpc<S, Q, A> rpc, InterceptorChain chain) {
+        String name = nameOf(rpc);
+        if (rpc.call() instanceof Rpc.Unary<S, Q, A> unary) {
+            return (Rpc.Unary<S, Q, A>) (service, context, request, reply) ->
+                    chain.unary(name, context, request, reply, next -> unary.call(service, context, request, next));
+        }
+        if (rpc.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
+            return (Rpc.ServerStream<S, Q, A>) (service, context, request, sink) -> chain.serverStream(
+                    name, context, request, sink, next -> stream.call(service, context, request, next));
+        }
+        return (Rpc.BothWays<S, Q, A>) (service, context, sink) -> {
+            InterceptedStream<Q, A> stream = new InterceptedStream<>(chain, name, context, sink);
+            stream.open(next -> ((Rpc.BothWays<S, Q, A>) rpc.call()).open(service, context, next));
+            return stream;
+        };
+    }
+
+    private static String nameOf(Rpc<?, ?, ?> rpc) {
+        return rpc.method().getService().getFullName() + "/" + rpc.method().getName();
+    }
+
     private static <S> Services withProxy(Services services, Class<S> type, InterceptorChain chain) {
         return services.withService(type, service -> {
             Map<Method, Route> routes = new HashMap<>();
             for (Rpc<?, ?, ?> rpc : services.rpcs()) {
                 if (rpc.service() == type) {
-                    String name = rpc.method().getService().getFullName() + "/"
-                            + rpc.method().getName();
-                    routes.put(methodOf(rpc), new Route(name, rpc));
+                    routes.put(methodOf(rpc), new Route(nameOf(rpc), rpc));
                 }
             }
             return type.cast(Proxy.newProxyInstance(

@@ -1,6 +1,8 @@
 package io.kvorum.server.interception;
 
+import com.google.protobuf.Message;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.plugin.Part;
@@ -54,5 +56,10 @@ public final class Interceptors {
      */
     public Services wrap(Services services, Function<RequestContext, String> users) {
         return links.isEmpty() ? services : InterceptedServices.of(services, new InterceptorChain(links, users));
+    }
+
+    /** The same for an RPC whose row is the only way to its service. */
+    public <S, Q extends Message, A> Rpc<S, Q, A> wrap(Rpc<S, Q, A> rpc, Function<RequestContext, String> users) {
+        return links.isEmpty() ? rpc : rpc.withCall(InterceptedServices.of(rpc, new InterceptorChain(links, users)));
     }
 }

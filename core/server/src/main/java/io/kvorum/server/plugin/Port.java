@@ -15,7 +15,8 @@ public enum Port {
             "client-transports", "client-transport", "client transport", KvorumPlugin::clientTransportFactories),
     INTERCEPTOR("interceptors", "interceptor", "interceptor", KvorumPlugin::interceptorFactories),
     AUTHENTICATOR("authenticators", "authenticator", "authenticator", KvorumPlugin::authenticatorFactories),
-    EXPORTER("exporters", "exporter", "exporter", KvorumPlugin::exporterFactories);
+    EXPORTER("exporters", "exporter", "exporter", KvorumPlugin::exporterFactories),
+    SERVICE("services", "service", "service", KvorumPlugin::serviceFactories);
 
     private final String flag;
     private final String prefix;

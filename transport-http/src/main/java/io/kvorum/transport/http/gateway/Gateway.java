@@ -17,6 +17,7 @@ import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.transport.http.exchange.GatewayErrors;
 import io.kvorum.transport.http.exchange.HttpAnswer;
 import io.kvorum.transport.http.exchange.HttpExchange;
+import io.kvorum.transport.http.exchange.HttpHandler;
 import io.kvorum.transport.http.exchange.HttpSettings;
 import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.json.BytesForm;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The services as JSON over HTTP: finds the route, reads the request, calls the service, writes the answer. */
 public final class Gateway {
@@ -42,6 +44,7 @@ public final class Gateway {
             "CommonName of client sending a request against gateway will be ignored and not used as expected";
 
     private final Map<String, Rpc<?, ?, ?>> routes = new HashMap<>();
+    private final Map<String, HttpHandler> plainRoutes = new HashMap<>();
     private final MessageReader reader = new MessageReader(BytesForm.BASE64);
     private final MessageReader textReader = new MessageReader(BytesForm.UTF8);
     private final Services services;
@@ -56,7 +59,38 @@ public final class Gateway {
         this.clock = clock;
         this.settings = settings;
         for (Rpc<?, ?, ?> rpc : services.rpcs()) {
-            rpc.paths().forEach(path -> routes.put(path, rpc));
+            for (String path : rpc.paths()) {
+                if (path.startsWith("/")) {
+                    plainRoutes.put(path, exchange -> handlePlain(rpc, exchange));
+                } else {
+                    routes.put(path, rpc);
+                }
+            }
+        }
+    }
+
+    /** The plug-ins' routes outside the gateway's prefixes, by path. */
+    public Map<String, HttpHandler> plainRoutes() {
+        return plainRoutes;
+    }
+
+    private <S, Q extends Message, A> void handlePlain(Rpc<S, Q, A> route, HttpExchange exchange) {
+        if (isNamedInVain(exchange)) {
+            exchange.answer(HttpAnswer.error(HttpStatus.BAD_REQUEST, NAMED_IN_VAIN));
+            return;
+        }
+        Consumer<KvorumException> fail = failure -> exchange.answer(GatewayErrors.of(failure));
+        try {
+            RequestContext context = context(exchange, true);
+            @SuppressWarnings("unchecked") // a member refuses to start with a plain route of another type
+            Q request = (Q) checked(PlainRoutes.request(exchange));
+            CountedCall counted = count(route, context);
+            counted.received();
+            Reply<A> reply = Reply.of(response -> exchange.answer(PlainRoutes.response(response)), fail);
+            ((Rpc.Unary<S, Q, A>) route.call())
+                    .call(services.find(route.service()).orElseThrow(), context, request, counted.counting(reply));
+        } catch (KvorumException refused) {
+            fail.accept(refused);
         }
     }
 

@@ -21,7 +21,9 @@ public final class OpenApiDocument {
     private final Map<String, Rpc<?, ?, ?>> paths = new TreeMap<>();
 
     private OpenApiDocument(List<Rpc<?, ?, ?>> rpcs) {
-        rpcs.forEach(rpc -> rpc.paths().forEach(path -> paths.put("/v3/" + path, rpc)));
+        rpcs.forEach(rpc -> rpc.paths().stream()
+                .filter(path -> !path.startsWith("/"))
+                .forEach(path -> paths.put("/v3/" + path, rpc)));
     }
 
     /**

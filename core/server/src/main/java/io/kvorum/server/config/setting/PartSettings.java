@@ -31,6 +31,8 @@ public final class PartSettings {
     public static final ConfigKey<String> AUTHENTICATORS = ConfigKey.text(
             "authenticators", "", "Authenticators, comma-separated, in the order in which they are tried.");
     public static final ConfigKey<String> EXPORTERS = ConfigKey.text("exporters", "", "Exporters, comma-separated.");
+    public static final ConfigKey<String> SERVICES =
+            ConfigKey.text("services", "", "Services of plug-ins, comma-separated.");
     public static final ConfigKey<String> PLUGIN_DIR = ConfigKey.text(
             "plugin-dir",
             "",
@@ -118,6 +120,7 @@ public final class PartSettings {
                 Setting.active(PARTS, INTERCEPTORS),
                 Setting.active(PARTS, AUTHENTICATORS),
                 Setting.active(PARTS, EXPORTERS),
+                Setting.active(PARTS, SERVICES),
                 Setting.active(PARTS, EXPORT_HISTORY_BYTES),
                 Setting.active(PARTS, PLUGIN_DIR),
                 Setting.active(PARTS, MEMORY_BUDGET_BYTES),

@@ -1,0 +1,187 @@
+package io.kvorum.server.hosting;
+
+import com.google.protobuf.Message;
+import io.kvorum.api.ClientStream;
+import io.kvorum.api.Reply;
+import io.kvorum.api.RequestContext;
+import io.kvorum.api.Sink;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.rpc.Need;
+import io.kvorum.api.rpc.Rpc;
+import io.kvorum.spi.service.Service;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Moves the calls of one RPC to its service's lane, and checks the responses. */
+final class HostedRpc<S, Q extends Message, A> {
+    private final Rpc<S, Q, A> declared;
+    private final S service;
+    private final ServiceLane lane;
+    private final boolean handlesRequestIds;
+
+    HostedRpc(Rpc<S, Q, A> declared, Service service, ServiceLane lane) {
+        this.declared = declared;
+        this.service = declared.service().cast(service);
+        this.lane = lane;
+        this.handlesRequestIds = service.handlesRequestIds();
+    }
+
+    /** The row for transports. It does not lead to the service's object, so that no caller can skip the checks that are added to it. */
+    Rpc<Hosted, Q, A> row() {
+        Rpc.Call<Hosted, Q, A> call;
+        if (declared.call() instanceof Rpc.Unary<S, Q, A> unary) {
+            call = (Rpc.Unary<Hosted, Q, A>) (none, context, request, reply) -> unary(unary, context, request, reply);
+        } else if (declared.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
+            call = (Rpc.ServerStream<Hosted, Q, A>)
+                    (none, context, request, sink) -> serverStream(stream, context, request, sink);
+        } else {
+            call = (Rpc.BothWays<Hosted, Q, A>) (none, context, sink) -> bothWays(context, sink);
+        }
+        // The server cannot know the keys, and the service may act before its inner calls are checked.
+        Need need = declared.need() == Need.KEYS ? Need.IDENTITY : declared.need();
+        return new Rpc<>(declared.method(), Hosted.class, need, declared.request(), call, declared.paths());
+    }
+
+    /** The request counts as pending until the call has ended, or its client has gone. */
+    private void unary(Rpc.Unary<S, Q, A> method, RequestContext context, Q request, Reply<A> reply) {
+        int bytes = request.getSerializedSize();
+        if (!admits(context, bytes, reply::fail)) {
+            return;
+        }
+        AtomicBoolean ended = new AtomicBoolean();
+        Consumer<Runnable> end = action -> {
+            if (ended.compareAndSet(false, true)) {
+                lane.release(bytes);
+                action.run();
+            }
+        };
+        Consumer<KvorumException> fail = error -> end.accept(() -> reply.fail(checked(error)));
+        Reply<A> checked = Reply.of(
+                response -> {
+                    if (isValid(response, fail)) {
+                        end.accept(() -> reply.complete(response));
+                    }
+                },
+                fail);
+        ServiceCall call = ServiceCall.of(ServiceCall.Kind.UNARY, context, lane, fail);
+        call.onCancel(() -> fail.accept(ErrorCode.CONTEXT_CANCELED.exception()));
+        call.execute(() -> {
+            if (!call.cancelled()) {
+                method.call(service, call, request, checked);
+            }
+        });
+    }
+
+    private void serverStream(Rpc.ServerStream<S, Q, A> method, RequestContext context, Q request, Sink<A> sink) {
+        int bytes = request.getSerializedSize();
+        if (admits(context, bytes, sink::fail)) {
+            CheckedSink responses = new CheckedSink(context, sink);
+            responses.call.execute(() -> {
+                lane.release(bytes);
+                method.call(service, responses.call, request, responses);
+            });
+        }
+    }
+
+    private ClientStream<Q> bothWays(RequestContext context, Sink<A> sink) {
+        CheckedSink responses = new CheckedSink(context, sink);
+        LaneStream<Q> requests = new LaneStream<>(responses.call);
+        if (admits(context, 0, responses::fail)) {
+            responses.call.execute(() -> {
+                lane.release(0);
+                requests.open(() -> ((Rpc.BothWays<S, Q, A>) declared.call()).open(service, responses.call, responses));
+            });
+        }
+        return requests;
+    }
+
+    private boolean admits(RequestContext context, int bytes, Consumer<KvorumException> refuse) {
+        if (context.retryId().isPresent() && !handlesRequestIds) {
+            refuse.accept(KvorumException.withText(
+                    StatusCode.INVALID_ARGUMENT,
+                    declared.method().getFullName()
+                            + " cannot recognise a repeated request; send it without a request ID",
+                    Retry.NEVER));
+            return false;
+        }
+        if (!lane.reserve(bytes)) {
+            refuse.accept(lane.busy());
+            return false;
+        }
+        return true;
+    }
+
+    /** A transport would fail on anything else, on a thread that other clients share. */
+    private boolean isValid(@Nullable A response, Consumer<KvorumException> fail) {
+        boolean valid = response instanceof Message message
+                && message.getDescriptorForType() == declared.method().getOutputType();
+        if (!valid) {
+            fail.accept(lane.failed(new IllegalArgumentException(
+                    "the response of " + declared.method().getFullName() + " must be a "
+                            + declared.method().getOutputType().getFullName())));
+        }
+        return valid;
+    }
+
+    private KvorumException checked(@Nullable KvorumException error) {
+        return error == null
+                ? lane.failed(new IllegalArgumentException("the error of a call must not be null"))
+                : error;
+    }
+
+    /** Synchronised, because a failure ends the stream on the lane while the service may respond from another thread. */
+    private final class CheckedSink implements Sink<A> {
+        final ServiceCall call;
+        private final Sink<A> client;
+        private boolean ended;
+
+        CheckedSink(RequestContext context, Sink<A> client) {
+            this.client = client;
+            this.call = ServiceCall.of(ServiceCall.Kind.STREAM, context, lane, this::fail);
+        }
+
+        @Override
+        public synchronized boolean offer(A element) {
+            return !ended && isValid(element, call::fail) && client.offer(element);
+        }
+
+        @Override
+        public boolean isReady() {
+            return client.isReady();
+        }
+
+        @Override
+        public void onReady(Runnable signal) {
+            // The transport may signal often while the service is busy.
+            AtomicBoolean queued = new AtomicBoolean();
+            client.onReady(() -> {
+                if (queued.compareAndSet(false, true)) {
+                    call.execute(() -> {
+                        queued.set(false);
+                        signal.run();
+                    });
+                }
+            });
+        }
+
+        @Override
+        public synchronized void complete() {
+            if (!ended) {
+                ended = true;
+                client.complete();
+            }
+        }
+
+        @Override
+        public synchronized void fail(KvorumException failure) {
+            if (!ended) {
+                ended = true;
+                client.fail(checked(failure));
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.kvorum.server.hosting;
+
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
+import io.kvorum.spi.runtime.LaneKind;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.runtime.Signal;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread of one service. Requests must {@link #reserve} room first. Other tasks continue admitted work, and are never refused. Any
+ * thread.
+ */
+final class ServiceLane {
+    /** For the pending requests, so that a service that blocks cannot use up the memory of other clients. */
+    static final long PENDING_BYTES_MAX = 16 << 20;
+
+    /** Estimated heap of a call, besides its request. */
+    private static final int CALL_BYTES = 2048;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceLane.class);
+    private static final int TASKS_PER_TURN = 256;
+
+    private final String name;
+    private final Consumer<Runnable> asPlugin;
+    private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
+    private final AtomicLong pendingBytes = new AtomicLong();
+    private final Signal signal;
+
+    private record Task(Runnable work, Consumer<KvorumException> onFailure) {}
+
+    /** @param asPlugin runs a task with the plug-in's context class loader */
+    ServiceLane(String name, NodeRuntime runtime, Consumer<Runnable> asPlugin) {
+        this.name = name;
+        this.asPlugin = asPlugin;
+        this.signal = runtime.lane("service-" + name, 1, LaneKind.WAITING).signal(this::work);
+        runtime.metrics()
+                .gauge(
+                        "kvorum_service_pending_bytes",
+                        "Memory of the requests that wait for a plug-in's service, or for its response.",
+                        pendingBytes::get,
+                        "service",
+                        name);
+    }
+
+    /** Returns whether there was room. A request of any size fits while no other is pending. */
+    boolean reserve(int requestBytes) {
+        long before = pendingBytes.getAndAdd((long) CALL_BYTES + requestBytes);
+        if (before > 0 && before + CALL_BYTES + requestBytes > PENDING_BYTES_MAX) {
+            release(requestBytes);
+            return false;
+        }
+        return true;
+    }
+
+    void release(int requestBytes) {
+        pendingBytes.addAndGet(-((long) CALL_BYTES + requestBytes));
+    }
+
+    KvorumException busy() {
+        return KvorumException.withText(
+                StatusCode.RESOURCE_EXHAUSTED,
+                "too many requests are waiting for the service \"" + name + "\"",
+                Retry.SAFE);
+    }
+
+    /** @param onFailure gets the error for the caller if the task throws; on the lane */
+    void execute(Runnable work, Consumer<KvorumException> onFailure) {
+        tasks.add(new Task(work, onFailure));
+        signal.raise();
+    }
+
+    private void work() {
+        for (int i = 0; i < TASKS_PER_TURN; i++) {
+            Task task = tasks.poll();
+            if (task == null) {
+                return;
+            }
+            try {
+                asPlugin.accept(task.work());
+            } catch (KvorumException error) {
+                task.onFailure().accept(error);
+            } catch (OutOfMemoryError fatal) {
+                throw fatal;
+            } catch (Throwable failure) {
+                task.onFailure().accept(failed(failure));
+            }
+        }
+        signal.raise();
+    }
+
+    /** Logs an error that no client receives. {@link #failed} has logged the cause of an internal one. */
+    void logUnseen(KvorumException error) {
+        LOG.warn("background work of the service \"{}\" failed: {}", name, error.getMessage());
+    }
+
+    /** Logs a fault of the service, and returns the error for the client. */
+    KvorumException failed(Throwable failure) {
+        LOG.error("the service \"{}\" failed", name, failure);
+        return KvorumException.withText(
+                StatusCode.INTERNAL,
+                "the service \"" + name + "\" failed; see the member's log",
+                Retry.UNKNOWN_OUTCOME);
+    }
+}

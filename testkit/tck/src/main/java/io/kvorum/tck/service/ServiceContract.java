@@ -1,0 +1,153 @@
+package io.kvorum.tck.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import com.google.protobuf.Message;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.rpc.Rpc;
+import io.kvorum.api.rpc.Services;
+import io.kvorum.spi.Experimental;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.service.ServiceFactory;
+import io.kvorum.spi.service.ServiceRpcs;
+import io.kvorum.tck.BrokenRule;
+import io.kvorum.tck.client.ScriptedServices;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * The rules for services (SVC-1 to SVC-5). Extend it, and provide your factory and a request for each unary method.
+ *
+ * @since 1.14
+ */
+@Experimental
+@ExtendWith(BrokenRule.class)
+public abstract class ServiceContract {
+    private static final String ALICE = "alice";
+    private static final String BOB = "bob";
+
+    /** The factory under test. */
+    protected abstract ServiceFactory factory();
+
+    /** The service's settings. */
+    protected Config config(ServiceFactory factory) {
+        return Config.defaults(factory.configKeys());
+    }
+
+    /** For each unary method, by its name in the {@code .proto} file, a request that succeeds repeatedly with {@link #innerServices}. */
+    protected abstract Map<String, Message> sampleRequests();
+
+    /** What the service calls. By default, reads find nothing, and writes succeed. Called for each new instance of the service. */
+    protected Services innerServices() {
+        return new ScriptedServices().builder().build();
+    }
+
+    private ServiceUnderTest create() {
+        ServiceFactory factory = factory();
+        return new ServiceUnderTest(factory, config(factory), innerServices());
+    }
+
+    /** The inner calls of one successful call. */
+    private List<InnerCalls.Call> innerCallsOf(String method, Message request) {
+        try (ServiceUnderTest service = create()) {
+            assertThat(service.call(method, request, ALICE).get(0))
+                    .as("the response of %s", method)
+                    .isNotInstanceOf(KvorumException.class);
+            return List.copyOf(service.inner().calls());
+        }
+    }
+
+    private ServiceUnderTest failing(Predicate<InnerCalls.Call> which, ErrorCode error) {
+        ServiceUnderTest service = create();
+        service.inner().failWith(call -> which.test(call) ? Optional.of(error.exception()) : Optional.empty());
+        return service;
+    }
+
+    @Test
+    void required_svc1_theRpcsMatchTheirFileAndAreNew() {
+        try (ServiceUnderTest service = create()) {
+            assertThat(service.rpcs()).isNotEmpty();
+            assertThat(ServiceRpcs.defects(
+                            service.service(), service.rpcs(), innerServices().rpcs()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void required_svc2_everyUnaryMethodHasASampleAndResponds() {
+        try (ServiceUnderTest service = create()) {
+            assertThat(service.rpcs().stream()
+                            .filter(rpc -> rpc.call() instanceof Rpc.Unary)
+                            .map(rpc -> rpc.method().getName()))
+                    .as("the unary methods, compared with sampleRequests()")
+                    .containsExactlyInAnyOrderElementsOf(sampleRequests().keySet());
+            sampleRequests()
+                    .forEach((method, request) -> assertThat(service.call(method, request, ALICE, ALICE, ALICE))
+                            .as("the responses of %s", method)
+                            .noneMatch(KvorumException.class::isInstance));
+        }
+    }
+
+    @Test
+    void required_svc2_aFailedInnerCallEndsItsCallsAndNoLaterOne() {
+        sampleRequests().forEach((method, request) -> {
+            for (InnerCalls.Call failed : innerCallsOf(method, request)) {
+                try (ServiceUnderTest service = failing(call -> call.number() == failed.number(), ErrorCode.TIMEOUT)) {
+                    service.call(method, request, ALICE, ALICE, ALICE);
+                    assertThat(service.call(method, request, ALICE).get(0))
+                            .as("a call of %s after %s has failed", method, failed)
+                            .isNotInstanceOf(KvorumException.class);
+                }
+            }
+        });
+    }
+
+    @Test
+    void required_svc3_aCallerWithoutPermissionGetsNoResultOfAnother() {
+        sampleRequests().forEach((method, request) -> {
+            if (innerCallsOf(method, request).isEmpty()) {
+                return;
+            }
+            try (ServiceUnderTest service =
+                    failing(call -> call.token().equals(Optional.of(BOB)), ErrorCode.PERMISSION_DENIED)) {
+                assertThat(service.call(method, request, ALICE, ALICE, BOB, BOB, ALICE))
+                        .as("which calls of %s fail if only the third and fourth caller lack permission", method)
+                        .map(KvorumException.class::isInstance)
+                        .containsExactly(false, false, true, true, false);
+            }
+        });
+    }
+
+    @Test
+    void required_svc4_aWriteThatTimedOutIsNotRepeated() {
+        sampleRequests().forEach((method, request) -> {
+            for (InnerCalls.Call write : innerCallsOf(method, request).stream()
+                    .filter(InnerCalls.Call::mayWrite)
+                    .toList()) {
+                try (ServiceUnderTest service = failing(call -> call.number() == write.number(), ErrorCode.TIMEOUT)) {
+                    service.call(method, request, ALICE);
+                    List<InnerCalls.Call> calls = service.inner().calls();
+                    assertThat(calls.subList(write.number() + 1, calls.size()))
+                            .as("the inner calls of %s after a write has timed out", method)
+                            .noneMatch(later -> later.request()
+                                    .equals(calls.get(write.number()).request()));
+                }
+            }
+        });
+    }
+
+    @Test
+    void required_svc5_closeMayBeRepeatedDuringCalls() {
+        try (ServiceUnderTest service = create()) {
+            sampleRequests().forEach((method, request) -> service.start(method, request, ALICE, BOB));
+            assertThatCode(service.service()::close).doesNotThrowAnyException();
+            assertThatCode(service.service()::close).doesNotThrowAnyException();
+        }
+    }
+}

@@ -162,6 +162,10 @@ extraEnvFrom: []
 extraVolumes: []
 extraVolumeMounts: []
 
+# TCP ports of a custom server's plug-ins, such as {name: redis, port: 6379}. They are added to the containers and to both Services, and
+# networkPolicy.clients may connect to them
+extraPorts: []
+
 # The hooks that remove members and enable authentication
 jobs:
   # For example, to disable the sidecar of a service mesh that would keep a job from completing

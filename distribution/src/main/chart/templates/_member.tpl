@@ -45,6 +45,9 @@ ports:
   - {name: client, containerPort: 2379}
   - {name: peer, containerPort: 2380}
   - {name: metrics, containerPort: 2381}
+  {{- range .Values.extraPorts | default list }}
+  - {name: {{ .name | quote }}, containerPort: {{ .port }}}
+  {{- end }}
 startupProbe:
   httpGet: {path: /livez, port: metrics}
   periodSeconds: 5

@@ -24,6 +24,11 @@ spec:
             matchLabels:
               {{- include "kvorum.jobSelector" . | nindent 14 }}
         {{- $policy.clients | default $namespace | toYaml | nindent 8 }}
+    {{- range .Values.extraPorts | default list }}
+    - ports: [{port: {{ .port }}}]
+      from:
+        {{- $policy.clients | default $namespace | toYaml | nindent 8 }}
+    {{- end }}
     - ports: [{port: 2381}]
       from:
         {{- $policy.metrics | default $namespace | toYaml | nindent 8 }}

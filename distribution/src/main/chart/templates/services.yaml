@@ -17,6 +17,9 @@ spec:
     {{- include "kvorum.selector" . | nindent 4 }}
   ports:
     - {name: client, port: 2379, targetPort: client}
+    {{- range .Values.extraPorts | default list }}
+    - {name: {{ .name | quote }}, port: {{ .port }}, targetPort: {{ .name | quote }}}
+    {{- end }}
 ---
 # Gives each member a DNS name. Members must be able to resolve each other before they are ready.
 apiVersion: v1
@@ -35,3 +38,6 @@ spec:
     - {name: client, port: 2379, targetPort: client}
     - {name: peer, port: 2380, targetPort: peer}
     - {name: metrics, port: 2381, targetPort: metrics}
+    {{- range .Values.extraPorts | default list }}
+    - {name: {{ .name | quote }}, port: {{ .port }}, targetPort: {{ .name | quote }}}
+    {{- end }}

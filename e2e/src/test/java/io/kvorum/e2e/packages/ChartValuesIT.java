@@ -48,7 +48,9 @@ final class ChartValuesIT {
                 "journal.url=postgres://db/kvorum",
                 "networkPolicy.enabled=yes",
                 "tls.issuer=ca",
-                "extraEnv[0].value=1"
+                "extraEnv[0].value=1",
+                "extraPorts[0].port=6379",
+                "extraPorts[0].name=redis,extraPorts[0].port=2380"
             })
     void theSchemaRejectsValuesThatCannotWork(String value) {
         assertThatThrownBy(() -> Chart.render(directory, value)).hasMessageContaining("schema");
@@ -74,6 +76,21 @@ final class ChartValuesIT {
         Tree set = Tree.read(Chart.template(directory, List.of("--values=" + values)), "StatefulSet");
         assertThat(set.text("spec", "replicas")).isEqualTo("5");
         assertThat(Chart.render(directory, "replicas=0")).content().contains("replicas: 0");
+    }
+
+    @Test
+    void extraPortsAreInTheContainerBothServicesAndTheNetworkPolicy() throws IOException {
+        Path objects = Chart.render(
+                directory, "extraPorts[0].name=redis", "extraPorts[0].port=6379", "networkPolicy.enabled=true");
+
+        assertThat(Files.readAllLines(objects))
+                .map(String::strip)
+                .filteredOn(line -> line.contains("6379"))
+                .containsExactlyInAnyOrder(
+                        "- {name: \"redis\", containerPort: 6379}",
+                        "- {name: \"redis\", port: 6379, targetPort: \"redis\"}",
+                        "- {name: \"redis\", port: 6379, targetPort: \"redis\"}",
+                        "- ports: [{port: 6379}]");
     }
 
     @Test

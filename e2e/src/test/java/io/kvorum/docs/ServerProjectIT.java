@@ -52,10 +52,29 @@ final class ServerProjectIT {
                 .findFirst()
                 .orElseThrow()
                 .code());
+        addOwnPlugin();
         build.run(project, "package");
 
         home = project.resolve(NAME);
         shell().succeed(PAGE.blocks("sh").get(1).code().strip() + " --print-config > settings.txt");
+    }
+
+    private static void addOwnPlugin() throws IOException {
+        Path sources = Files.createDirectories(project.resolve("src/main/java/io/kvorum/docs/examples"));
+        for (String file : List.of("JsonLinesPlugin.java", "JsonLinesExporter.java")) {
+            Files.copy(Path.of("src/test/java/io/kvorum/docs/examples", file), sources.resolve(file));
+        }
+        Files.writeString(
+                project.resolve("src/main/resources/META-INF/services/io.kvorum.spi.KvorumPlugin"),
+                "io.kvorum.docs.examples.JsonLinesPlugin",
+                StandardOpenOption.APPEND);
+    }
+
+    @Test
+    void aPluginInTheProjectsOwnSourcesCanBeSelected() throws IOException {
+        shell().succeed(NAME + "/bin/kvorum --exporters=json-lines --print-config > own.txt");
+
+        assertThat(project.resolve("own.txt")).content().contains("exporter-json-lines-directory");
     }
 
     @Test

@@ -3,10 +3,11 @@
   <groupId>${groupId}</groupId>
   <artifactId>${artifactId}</artifactId>
   <version>${version}</version>
-  <packaging>pom</packaging>
 
   <properties>
     <kvorum.version>@project.version@</kvorum.version>
+    <maven.compiler.release>17</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- linux64 (x86-64) or linux-aarch64, both also with -musl; osx-arm64, osx-x86_64; or * for all, which adds 85 MB -->
     <rocksdb.platform>linux64</rocksdb.platform>
   </properties>
@@ -78,6 +79,23 @@
 
   <build>
     <plugins>
+      <!-- For src/main/java. The defaults of Maven 3.8 are too old -->
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <version>3.5.0</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.16.0</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>3.5.1</version>
+      </plugin>
       <!-- Takes the launchers and the JVM options from Kvorum's own distribution -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -13,5 +13,8 @@
     <fileSet encoding="UTF-8">
       <directory>src/assembly</directory>
     </fileSet>
+    <fileSet>
+      <directory>src/main/resources</directory>
+    </fileSet>
   </fileSets>
 </archetype-descriptor>

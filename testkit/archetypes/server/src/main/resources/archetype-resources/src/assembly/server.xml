@@ -20,7 +20,6 @@
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
-      <useProjectArtifact>false</useProjectArtifact>
       <excludes>
         <exclude>org.rocksdb:rocksdbjni</exclude>
       </excludes>

@@ -49,7 +49,11 @@ final class NeutralSimulationTest {
 
     @Test
     void anotherLogFormatPasses() {
-        Coverage coverage = run(SimulationSettings.of(3, OTHER_FORMAT), 8);
+        Coverage coverage = new Coverage();
+        // Only some seeds lose a majority.
+        for (int seed = 1; seed <= 8 || (seed <= 100 && coverage.of("lost majorities") == 0); seed++) {
+            coverage.addAll(passingRun(seed, SimulationSettings.of(3, OTHER_FORMAT)));
+        }
         assertThat(coverage.of("lost majorities")).isPositive();
         assertThat(coverage.of("intruders")).isZero();
     }
@@ -87,12 +91,14 @@ final class NeutralSimulationTest {
     private static Coverage run(SimulationSettings settings, int seeds) {
         Coverage coverage = new Coverage();
         for (int seed = 1; seed <= seeds; seed++) {
-            ClusterRun.Result result = new ClusterRun(seed, settings).run();
-            assertThat(result.violations())
-                    .as("seed %d:%n%s", seed, result.trace())
-                    .isEmpty();
-            coverage.addAll(result.coverage());
+            coverage.addAll(passingRun(seed, settings));
         }
         return coverage;
+    }
+
+    private static Coverage passingRun(int seed, SimulationSettings settings) {
+        ClusterRun.Result result = new ClusterRun(seed, settings).run();
+        assertThat(result.violations()).as("seed %d:%n%s", seed, result.trace()).isEmpty();
+        return result.coverage();
     }
 }

@@ -77,4 +77,26 @@ final class EtcdBenchmarkTest {
                 });
         assertThat(directory).isEmptyDirectory();
     }
+
+    @Test
+    @Tag("slow")
+    void settledClustersAreMeasuredAlsoBehindDelays(@TempDir Path directory) throws Exception {
+        String etcd = System.getProperty("kvorum.etcd37", "");
+        Path program = Path.of(etcd).resolveSibling("benchmark");
+        assumeTrue(Files.isExecutable(program), "needs -Dkvorum.etcd37 with etcd's benchmark in the same folder");
+        ServerCommand server = new ServerCommand("etcd", 1, ServerCommand.memberWords(List.of(etcd), ""), directory);
+        SettledClusters clusters = new SettledClusters(
+                new EtcdBenchmark(program.toString(), 100), 0.004, new PrintWriter(new StringWriter()));
+
+        Comparison comparison = clusters.run(
+                List.of(server), List.of(SettledClusters.Network.PLAIN, SettledClusters.Network.DELAYED), 1);
+
+        for (String workload : List.of(
+                SettledClusters.PUTS, SettledClusters.PACED_PUTS, SettledClusters.WATCHES, SettledClusters.FAR_READS)) {
+            assertThat(comparison.rounds(workload, "etcd", Figure.FAILURES))
+                    .as(workload)
+                    .containsExactly(0.0);
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
 }

@@ -158,6 +158,8 @@ public final class StateMemory implements Component {
             }
         }
         limit = lowest;
+        // Writes may have been rejected because of an estimate that the measurement below corrects.
+        logTransition();
         long grown = growth.get();
         if (outdated.getAndSet(false) || grown > lowest.bytes() / MEASUREMENTS || (grown > 0 && isFull())) {
             long measured = state.keys().memory().measure(lowest.bytes());
@@ -165,6 +167,10 @@ public final class StateMemory implements Component {
             indexBytes = measured;
         }
         measureUsers();
+        logTransition();
+    }
+
+    private void logTransition() {
         boolean full = isFull();
         if (full && !warned) {
             LOG.warn("writes are rejected: {}", describeFull());

@@ -118,11 +118,11 @@ final class CompactionRunner {
     }
 
     private void removeSome() {
-        batch.clear();
         meters.inIndex(() -> store.compactStep(batch, config.compaction().batch()));
         if (batch.size() > 0) {
             meters.inStorage(() -> backend.apply(batch));
         }
+        batch.clear();
     }
 
     private void answerWaiters() {

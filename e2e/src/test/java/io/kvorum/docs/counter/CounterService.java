@@ -1,5 +1,7 @@
 package io.kvorum.docs.counter;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 import io.kvorum.api.Kv;
 import io.kvorum.api.Reply;
@@ -57,7 +59,7 @@ final class CounterService implements Service {
     }
 
     private void startBatch(Group group) {
-        List<Call> batch = waiting.remove(group);
+        List<Call> batch = requireNonNull(waiting.remove(group));
         batch.removeIf(call -> call.context().cancelled());
         if (!batch.isEmpty()) {
             waiting.put(group, new ArrayList<>());
@@ -113,7 +115,8 @@ final class CounterService implements Service {
                                 IncrementResponse.newBuilder().setValue(++value).build());
             }
         } else {
-            waiting.get(group).addAll(0, batch); // someone else has changed the key, and nothing was written
+            // Someone else has changed the key, and nothing was written.
+            requireNonNull(waiting.get(group)).addAll(0, batch);
         }
         startBatch(group);
     }

@@ -51,7 +51,11 @@ public final class ProtocolFuzzer {
      */
     public record Failure(long seed, String violation, String trace, String diagram) {}
 
-    /** @param seeds the number that ran; a search ends at its first failure */
+    /**
+     * The result of a search.
+     *
+     * @param seeds the number that ran; a search ends at its first failure
+     */
     public record Result(long seeds, Coverage coverage, Optional<Failure> failure) {}
 
     private ProtocolFuzzer(Function<MemberId, ProtocolDriver> drivers, boolean changesMembers, List<Integer> sizes) {

@@ -22,7 +22,7 @@ final class Recording implements Observer {
     private static final int RECOVERY_EVENTS_MAX = 60;
 
     private final List<TraceEvent> events = new ArrayList<>();
-    private final Map<Packet, TraceEvent> messages = new IdentityHashMap<>();
+    private final IdentityHashMap<Packet, TraceEvent> messages = new IdentityHashMap<>();
     private Map<MemberId, State> states = Map.of();
     private long steps;
     private int eventsMax = Integer.MAX_VALUE;

@@ -36,10 +36,7 @@ final class ReadOnlyCalls {
 
     static boolean includes(Call call) {
         return METHODS.contains(call.method())
-                || (call.method().startsWith("etcdserverpb.")
-                        && call.request(Object.class)
-                                .filter(ReadOnlyCalls::onlyReads)
-                                .isPresent());
+                || call.request(Object.class).filter(ReadOnlyCalls::onlyReads).isPresent();
     }
 
     private static boolean onlyReads(Object request) {

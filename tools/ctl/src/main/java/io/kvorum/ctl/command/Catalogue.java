@@ -89,7 +89,10 @@ public final class Catalogue {
             Flag.bool(
                     "hex",
                     "print in hexadecimal: keys and values with -w simple, IDs with -w fields, and the IDs of member commands with -w json"),
-            duration("dial-timeout", "2s", "timeout for establishing a connection"),
+            duration(
+                    "dial-timeout",
+                    "2s",
+                    "timeout for establishing a connection; if not set, at least half of --command-timeout"),
             duration(
                     "command-timeout",
                     "5s",

@@ -35,7 +35,7 @@ public final class ConnectionFlags {
         String token = line.text("auth-jwt-token");
         Connection connection = new Connection(
                 List.of(),
-                line.nanoseconds("dial-timeout"),
+                dialTimeout(line),
                 line.nanoseconds("keepalive-time"),
                 line.nanoseconds("keepalive-timeout"),
                 (int) line.number("max-request-bytes"),
@@ -52,6 +52,15 @@ public final class ConnectionFlags {
                 token,
                 invocation.directory());
         return new ConnectionFlags(line, invocation, connection);
+    }
+
+    /**
+     * etcdctl may spend the whole command timeout on connecting, so scripts for slow machines or networks raise only that. The other
+     * half is left for reporting why the connection failed, or for another attempt.
+     */
+    private static long dialTimeout(CommandLine line) {
+        long timeout = line.nanoseconds("dial-timeout");
+        return line.isGiven("dial-timeout") ? timeout : Math.max(timeout, line.nanoseconds("command-timeout") / 2);
     }
 
     /** The endpoints for a command that any of them may serve. */

@@ -59,8 +59,13 @@ record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
         List<ServerCommand> clusters =
                 servers.stream().map(server -> server.withMembers(MEMBERS)).toList();
         if (networks.contains(Network.PLAIN)) {
-            List<Load> warmUp =
-                    List.of(puts(200_000, 300), puts(30_000, 3), keepAlives(60_000), reads(60_000), puts(60_000, 300));
+            List<Load> warmUp = List.of(
+                    puts(200_000, 300),
+                    puts(30_000, 3),
+                    keepAlives(60_000),
+                    reads(60_000),
+                    watches(500, 30),
+                    puts(60_000, 300));
             measure(clusters, ServerCommand::start, warmUp, plainRows(), rounds, comparison);
         }
         if (networks.contains(Network.TLS)) {
@@ -93,11 +98,7 @@ record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
                 new Row(PACED_PUTS, LATENCIES, server -> tool.pacedPuts(server, scaled(1_500), 200)),
                 new Row("linearizable reads, 300 clients", RATES, reads(30_000)),
                 new Row(KEEP_ALIVES, RATES, keepAlives(30_000)),
-                // etcd's program measures a watch only from the response to the put.
-                new Row(
-                        WATCHES,
-                        LATENCIES,
-                        server -> Figure.of(SteadyWorkload.watch(10, 10, 200).on(server, Math.max(0.5, 4 * scale)))));
+                new Row(WATCHES, LATENCIES, watches(200, 4)));
     }
 
     private void measure(
@@ -150,6 +151,12 @@ record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
 
     private Load reads(long count) {
         return server -> tool.reads(server, server.members(), scaled(count), 300, 30);
+    }
+
+    /** Uses the built-in generator, because etcd's program measures a watch only from the response to the put. */
+    private Load watches(int putsPerSecond, double seconds) {
+        return server ->
+                Figure.of(SteadyWorkload.watch(10, 10, putsPerSecond).on(server, Math.max(0.5, seconds * scale)));
     }
 
     private Load followerReads(PeerDelay delay, int roundTripMilliseconds, long count) {

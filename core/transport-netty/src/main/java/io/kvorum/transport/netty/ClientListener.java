@@ -123,6 +123,7 @@ public final class ClientListener implements AutoCloseable {
         Optional<TlsListener> tls = identity.map(own -> new TlsListener("client", own, protocols, handshakes, metrics));
         return bind(address, connection -> {
             initialize(connection, tls, false, any -> List.of(gate));
+            connection.pipeline().addFirst(new EarlyHalfClose());
             if (greets) {
                 String next = connection.pipeline().context(FirstBytes.class).name();
                 connection.pipeline().addBefore(next, null, new Greeting(tls.isPresent()));

@@ -21,7 +21,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
@@ -92,8 +91,7 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     }
 
     void start(Function<Connection, ConnectionHandler> handlers) {
-        // Neither the end of the input nor a failed write may discard the requests that have arrived.
-        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        // A failed write must not discard the requests that have arrived.
         channel.config().setAutoClose(false);
         guard(() -> handler = handlers.apply(this));
         wakeUp();

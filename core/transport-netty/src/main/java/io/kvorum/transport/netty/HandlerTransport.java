@@ -136,6 +136,7 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
         channel.pipeline().addLast(connection);
         connection.start(handlers);
         begin.run();
+        EarlyHalfClose.release(channel);
     }
 
     private void report(Throwable failure) {

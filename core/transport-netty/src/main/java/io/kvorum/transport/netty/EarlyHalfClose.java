@@ -1,0 +1,55 @@
+package io.kvorum.transport.netty;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+
+/**
+ * Holds back the end of a client's input until the connection has its handler. A client can send its requests and close while the server still
+ * verifies the TLS handshake, or waits for its cluster, and the requests would be discarded. If no handler comes, the timeouts of the
+ * handshake and of {@link FirstBytes} close the connection.
+ */
+final class EarlyHalfClose extends ChannelInboundHandlerAdapter {
+    private boolean hasRead;
+    private boolean inputEnded;
+
+    /** On the event loop, once the handler has been given the bytes that were kept. */
+    static void release(Channel channel) {
+        channel.eventLoop().execute(() -> {
+            if (channel.pipeline().get(EarlyHalfClose.class) != null) {
+                channel.pipeline().remove(EarlyHalfClose.class);
+            }
+        });
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        ctx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        hasRead = true;
+        ctx.fireChannelRead(message);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (!(event instanceof ChannelInputShutdownEvent)) {
+            ctx.fireUserEventTriggered(event);
+        } else if (hasRead) {
+            inputEnded = true;
+        } else {
+            ctx.close();
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        if (inputEnded && ctx.channel().isActive()) {
+            ctx.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+        }
+    }
+}

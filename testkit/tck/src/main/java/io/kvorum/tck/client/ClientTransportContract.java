@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
-import io.kvorum.api.answer.RangeAnswer;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
@@ -18,7 +17,6 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.client.ClientTransportContext;
 import io.kvorum.spi.client.ClientTransportFactory;
 import io.kvorum.spi.config.Config;
-import io.kvorum.tck.Await;
 import io.kvorum.tck.BrokenRule;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +32,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +69,19 @@ public abstract class ClientTransportContract {
         return error;
     }
 
+    /** Whether the protocol can read a key. If not, the tests use puts instead, and never call {@link TransportClient#get}. */
+    protected boolean hasGet() {
+        return true;
+    }
+
+    /**
+     * Whether the protocol can respond with an error. If not, a failed put must stay unacknowledged, and a failed watch must close its
+     * connection.
+     */
+    protected boolean hasErrorResponses() {
+        return true;
+    }
+
     /** How long a test waits before it fails. */
     protected int patienceSeconds() {
         return 60;
@@ -87,12 +97,16 @@ public abstract class ClientTransportContract {
 
     private final List<ClientNode> nodes = new ArrayList<>();
     private final List<TransportClient> clients = new ArrayList<>();
-    private final BlockingQueue<Reply<RangeAnswer>> held = new LinkedBlockingQueue<>();
+    private final BlockingQueue<SampleCall.Pending> held = new LinkedBlockingQueue<>();
     private ClientTransportFactory factory;
+    private SampleCall call;
+    private Waits waits;
 
     @BeforeEach
     void makeFactory() {
         factory = factory();
+        call = hasGet() ? SampleCall.GET : SampleCall.PUT;
+        waits = new Waits(patienceSeconds());
     }
 
     @AfterEach
@@ -112,10 +126,10 @@ public abstract class ClientTransportContract {
         return node(0).serve();
     }
 
-    /** A node whose service holds back its responses to gets. */
+    /** A node whose service holds back its responses. */
     private ClientNode holding() {
         ClientNode node = serving();
-        node.services().onRange((request, reply) -> held.add(reply));
+        call.onArrival(node.services(), held::add);
         return node;
     }
 
@@ -125,47 +139,30 @@ public abstract class ClientTransportContract {
         return client;
     }
 
-    private String read(TransportClient client) {
-        return assertTimeoutPreemptively(timeout(), client::read, "timed out waiting for a response from the server");
-    }
-
-    private Duration timeout() {
-        return Duration.ofSeconds(patienceSeconds());
-    }
-
-    private <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-        T next = queue.poll(patienceSeconds(), TimeUnit.SECONDS);
-        assertThat(next).as("the request that reaches the service").isNotNull();
-        return next;
-    }
-
-    /** Takes the next watch that a client has opened, and confirms its creation. */
-    private ScriptedWatch nextWatch(ClientNode node) throws InterruptedException {
-        ScriptedWatch watch = next(node.services().watches());
-        watch.send(WatchAnswer.created(ScriptedServices.HEADER, 0));
-        return watch;
-    }
-
-    private void await(BooleanSupplier condition, String what) {
-        Await.until(condition, patienceSeconds(), what);
-    }
-
     private void assertServed(ClientNode node) throws IOException {
-        node.services().onRange((request, reply) -> reply.complete(ScriptedServices.found("k", "served")));
+        call.onArrival(node.services(), pending -> pending.complete("served"));
         TransportClient other = client(node);
-        other.get("k");
-        assertThat(read(other)).as("another client").isEqualTo("served");
+        call.send(other);
+        call.assertResponse(waits.read(other), "served");
     }
 
     private void assertReceivesError(TransportClient client, KvorumException error) {
-        Throwable failure = catchThrowable(() -> read(client));
+        Throwable failure = catchThrowable(() -> waits.read(client));
         assertThat(failure).as(error.text()).isInstanceOf(KvorumException.class);
         assertThat(((KvorumException) failure).quoted()).isEqualTo(told(error).quoted());
     }
 
+    /** The transport is drained first, so that a protocol that says nothing about a failure ends the read too. */
+    private void assertNoResponse(ClientNode node, TransportClient client) {
+        assertTimeoutPreemptively(waits.timeout(), () -> node.transport().drain(Duration.ofSeconds(1)));
+        assertThat(catchThrowable(() -> waits.read(client)))
+                .as("a failed call is not acknowledged")
+                .isInstanceOf(IOException.class);
+    }
+
     /** Each protocol rejects a request in its own way, possibly by closing the connection. */
     private void assertRefused(TransportClient client, String value) {
-        Throwable refusal = catchThrowable(() -> assertTimeoutPreemptively(timeout(), () -> {
+        Throwable refusal = catchThrowable(() -> assertTimeoutPreemptively(waits.timeout(), () -> {
             client.put("k", value);
             return client.read();
         }));
@@ -176,12 +173,19 @@ public abstract class ClientTransportContract {
     void required_cli1_everyErrorReachesTheClientInOneForm() throws Exception {
         ClientNode node = serving();
         TransportClient client = client(node);
+        if (!hasErrorResponses()) {
+            node.services().onPut((request, reply) -> reply.fail(ErrorCode.NO_LEADER.exception()));
+            client.put("k", "v");
+            waits.next(node.services().requests());
+            assertNoResponse(node, client);
+            return;
+        }
         for (ErrorCode code : ErrorCode.values()) {
             node.services().onPut((request, reply) -> reply.fail(code.exception()));
             node.services().onRange((request, reply) -> reply.fail(code.exception()));
             client.put("k", "v");
             assertReceivesError(client, code.exception());
-            client.get("k");
+            call.send(client);
             assertReceivesError(client, code.exception());
         }
     }
@@ -191,16 +195,22 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient client = client(node);
         client.watch("k");
-        nextWatch(node).sink().fail(ErrorCode.NO_LEADER.exception());
-        assertReceivesError(client, ErrorCode.NO_LEADER.exception());
+        waits.nextWatch(node).sink().fail(ErrorCode.NO_LEADER.exception());
+        if (hasErrorResponses()) {
+            assertReceivesError(client, ErrorCode.NO_LEADER.exception());
+        } else {
+            assertThat(catchThrowable(() -> waits.read(client)))
+                    .as("the connection closes")
+                    .isInstanceOf(IOException.class);
+        }
     }
 
     @Test
     void required_cli2_aClientThatVanishesCancelsItsCall() throws Exception {
         ClientNode node = holding();
         TransportClient client = client(node);
-        client.get("k");
-        RequestContext context = next(node.services().contexts());
+        call.send(client);
+        RequestContext context = waits.next(node.services().contexts());
         CountDownLatch told = new CountDownLatch(1);
         context.onCancel(told::countDown);
         assertThat(context.cancelled()).isFalse();
@@ -214,7 +224,7 @@ public abstract class ClientTransportContract {
         assertThat(late.getCount())
                 .as("an action registered after the cancellation runs immediately")
                 .isZero();
-        next(held).complete(ScriptedServices.found("k", "too-late"));
+        waits.next(held).complete("too-late");
         assertServed(node);
     }
 
@@ -222,14 +232,14 @@ public abstract class ClientTransportContract {
     void optional_cli2_aCallThatIsGivenUpIsCancelledAndTheConnectionGoesOn() throws Exception {
         ClientNode node = holding();
         TransportClient client = client(node);
-        client.get("k");
-        RequestContext context = next(node.services().contexts());
+        call.send(client);
+        RequestContext context = waits.next(node.services().contexts());
         client.cancel();
-        await(context::cancelled, "the cancellation");
-        client.get("k");
-        next(held);
-        next(held).complete(ScriptedServices.found("k", "second"));
-        assertThat(read(client)).isEqualTo("second");
+        waits.until(context::cancelled, "the cancellation");
+        call.send(client);
+        waits.next(held);
+        waits.next(held).complete("second");
+        call.assertResponse(waits.read(client), "second");
     }
 
     @Test
@@ -237,9 +247,9 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient client = client(node);
         client.watch("k");
-        ScriptedWatch watch = nextWatch(node);
+        ScriptedWatch watch = waits.nextWatch(node);
         client.close();
-        await(() -> watch.calls().contains("close"), "the end of the stream");
+        waits.until(() -> watch.calls().contains("close"), "the end of the stream");
         assertThat(watch.sink().offer(ScriptedWatch.change("k", "v"))).isFalse();
     }
 
@@ -248,13 +258,13 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient client = client(node);
         client.put("k", "v");
-        assertThat(next(node.services().contexts()).deadlineNanos()).isEqualTo(RequestContext.NO_DEADLINE);
-        read(client);
+        assertThat(waits.next(node.services().contexts()).deadlineNanos()).isEqualTo(RequestContext.NO_DEADLINE);
+        waits.read(client);
         Duration timeout = Duration.ofMinutes(10);
         client.useTimeout(timeout);
         long before = node.clock().nanoseconds();
         client.put("k", "v");
-        long deadline = next(node.services().contexts()).deadlineNanos();
+        long deadline = waits.next(node.services().contexts()).deadlineNanos();
         long after = node.clock().nanoseconds();
         // The protocol may round.
         assertThat(deadline - before).isGreaterThan(timeout.minusSeconds(2).toNanos());
@@ -269,11 +279,12 @@ public abstract class ClientTransportContract {
         for (long timeout = 200; context == null; timeout *= 2) {
             TransportClient client = client(node);
             client.useTimeout(Duration.ofMillis(timeout));
-            client.get("k");
-            assertThat(catchThrowable(() -> read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
+            call.send(client);
+            assertThat(catchThrowable(() -> waits.read(client)))
+                    .isInstanceOfAny(KvorumException.class, IOException.class);
             context = node.services().contexts().poll();
         }
-        await(context::cancelled, "the cancellation");
+        waits.until(context::cancelled, "the cancellation");
     }
 
     @Test
@@ -281,7 +292,7 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient slow = client(node);
         slow.watch("k");
-        ScriptedWatch slowWatch = nextWatch(node);
+        ScriptedWatch slowWatch = waits.nextWatch(node);
         String padding = "x".repeat(LARGE / 64);
         int taken = 0;
         // After a second without a ready signal, the stream counts as full. If it was only slow, the client just has
@@ -294,61 +305,53 @@ public abstract class ClientTransportContract {
         }
         TransportClient fast = client(node);
         fast.watch("k");
-        ScriptedWatch fastWatch = nextWatch(node);
+        ScriptedWatch fastWatch = waits.nextWatch(node);
         for (int i = 0; i < 20; i++) {
             fastWatch.send(ScriptedWatch.change("k", "v" + i));
-            assertThat(read(fast)).isEqualTo("v" + i);
+            assertThat(waits.read(fast)).isEqualTo("v" + i);
         }
         assertServed(node);
         WatchAnswer refused = ScriptedWatch.change("k", "last");
         CompletableFuture<Boolean> last =
-                CompletableFuture.supplyAsync(() -> sent(slowWatch, refused), task -> new Thread(task).start());
+                CompletableFuture.supplyAsync(() -> waits.send(slowWatch, refused), task -> new Thread(task).start());
         for (int i = 0; i < taken; i++) {
-            assertThat(read(slow).equals(i + padding)).as("change %d", i).isTrue();
+            assertThat(waits.read(slow).equals(i + padding)).as("change %d", i).isTrue();
         }
-        assertThat(read(slow)).isEqualTo("last");
+        assertThat(waits.read(slow)).isEqualTo("last");
         assertThat(last.get(patienceSeconds(), TimeUnit.SECONDS)).isTrue();
-    }
-
-    private boolean sent(ScriptedWatch watch, WatchAnswer answer) {
-        try {
-            return watch.send(answer, patienceSeconds());
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     @Test
     void required_cli4_callsThatWaitHoldNoOtherUp() throws Exception {
         ClientNode node = holding();
         List<TransportClient> waiting = new ArrayList<>();
-        List<Reply<RangeAnswer>> replies = new ArrayList<>();
+        List<SampleCall.Pending> replies = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             TransportClient client = client(node);
-            client.get("k");
+            call.send(client);
             waiting.add(client);
-            replies.add(next(held));
+            replies.add(waits.next(held));
         }
         assertServed(node);
         for (int i = 0; i < waiting.size(); i++) {
-            replies.get(i).complete(ScriptedServices.found("k", "late-" + i));
-            assertThat(read(waiting.get(i))).isEqualTo("late-" + i);
+            replies.get(i).complete("late-" + i);
+            call.assertResponse(waits.read(waiting.get(i)), "late-" + i);
         }
     }
 
     @Test
     void required_cli5_anAnswerDoesNotWaitForItsReader() throws Exception {
+        assumeTrue(hasGet(), "without a get, no response can fill a connection");
         ClientNode node = holding();
         TransportClient client = client(node);
-        client.get("k");
-        Reply<RangeAnswer> reply = next(held);
+        call.send(client);
+        SampleCall.Pending reply = waits.next(held);
         String large = "x".repeat(LARGE);
         assertTimeoutPreemptively(
-                timeout(),
-                () -> reply.complete(ScriptedServices.found("k", large)),
-                "the thread that completes the response is blocked");
-        assertThat(read(client).equals(large)).as("the response is complete").isTrue();
+                waits.timeout(), () -> reply.complete(large), "the thread that completes the response is blocked");
+        assertThat(waits.read(client).equals(large))
+                .as("the response is complete")
+                .isTrue();
     }
 
     @Test
@@ -358,7 +361,7 @@ public abstract class ClientTransportContract {
         TransportClient client = client(node);
         client.put("k", "v");
         node.transport().serve(node.services().builder().build());
-        assertThat(read(client)).isNotNull();
+        assertThat(waits.read(client)).isNotNull();
     }
 
     @Test
@@ -367,8 +370,12 @@ public abstract class ClientTransportContract {
         node.transport().bind();
         node.transport().serve(Services.builder().build());
         TransportClient client = client(node);
-        client.get("k");
-        Throwable failure = catchThrowable(() -> read(client));
+        call.send(client);
+        if (!hasErrorResponses()) {
+            assertNoResponse(node, client);
+            return;
+        }
+        Throwable failure = catchThrowable(() -> waits.read(client));
         assertThat(failure).isInstanceOf(KvorumException.class);
         assertThat(((KvorumException) failure).status())
                 .isEqualTo(told(KvorumException.withText(StatusCode.UNIMPLEMENTED, "absent", Retry.NEVER))
@@ -389,22 +396,22 @@ public abstract class ClientTransportContract {
         ClientNode node = holding();
         URI url = node.url(); // a transport that drains may have no address any more
         TransportClient client = client(node);
-        client.get("k");
-        Reply<RangeAnswer> reply = next(held);
-        node.services().onRange((request, newReply) -> newReply.complete(ScriptedServices.found("k", "new")));
+        call.send(client);
+        SampleCall.Pending reply = waits.next(held);
+        call.onArrival(node.services(), pending -> pending.complete("new"));
         CompletableFuture<Void> drained =
                 CompletableFuture.runAsync(() -> node.transport().drain(LONG), task -> new Thread(task).start());
-        await(() -> !acceptsCalls(url), "new calls to be rejected");
+        waits.until(() -> !acceptsCalls(url), "new calls to be rejected");
         assertThat(drained).as("a call is still in progress").isNotDone();
-        reply.complete(ScriptedServices.found("k", "in-time"));
-        assertThat(read(client)).isEqualTo("in-time");
+        reply.complete("in-time");
+        call.assertResponse(waits.read(client), "in-time");
         drained.get(patienceSeconds(), TimeUnit.SECONDS);
     }
 
     private boolean acceptsCalls(URI url) {
         try (TransportClient client = connect(url)) {
-            client.get("k");
-            read(client);
+            call.send(client);
+            waits.read(client);
             return true;
         } catch (IOException | KvorumException refused) {
             return false;
@@ -415,11 +422,11 @@ public abstract class ClientTransportContract {
     void required_cli8_drainEndsTheRestAtItsLimit() throws Exception {
         ClientNode node = holding();
         TransportClient client = client(node);
-        client.get("k");
-        RequestContext context = next(node.services().contexts());
-        assertTimeoutPreemptively(timeout(), () -> node.transport().drain(Duration.ofMillis(100)));
-        assertThat(catchThrowable(() -> read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
-        await(context::cancelled, "the cancellation");
+        call.send(client);
+        RequestContext context = waits.next(node.services().contexts());
+        assertTimeoutPreemptively(waits.timeout(), () -> node.transport().drain(Duration.ofMillis(100)));
+        assertThat(catchThrowable(() -> waits.read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
+        waits.until(context::cancelled, "the cancellation");
     }
 
     @Test
@@ -427,13 +434,13 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient client = client(node);
         client.watch("k");
-        ScriptedWatch watch = nextWatch(node);
+        ScriptedWatch watch = waits.nextWatch(node);
         watch.send(ScriptedWatch.change("k", "v"));
-        assertThat(read(client)).isEqualTo("v");
+        assertThat(waits.read(client)).isEqualTo("v");
         CompletableFuture<Void> drained =
                 CompletableFuture.runAsync(() -> node.transport().drain(LONG), task -> new Thread(task).start());
-        assertThat(catchThrowable(() -> read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
-        await(() -> watch.calls().contains("close"), "the end of the stream");
+        assertThat(catchThrowable(() -> waits.read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
+        waits.until(() -> watch.calls().contains("close"), "the end of the stream");
         client.close();
         drained.get(patienceSeconds(), TimeUnit.SECONDS);
     }
@@ -442,13 +449,13 @@ public abstract class ClientTransportContract {
     void required_cli9_closeEndsCallsUnderWayAndMayBeRepeated() throws Exception {
         ClientNode node = holding();
         TransportClient client = client(node);
-        client.get("k");
-        RequestContext context = next(node.services().contexts());
+        call.send(client);
+        RequestContext context = waits.next(node.services().contexts());
         node.transport().close();
         node.transport().close();
-        assertThat(catchThrowable(() -> read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
-        await(context::cancelled, "the cancellation");
-        next(held).complete(ScriptedServices.found("k", "too-late"));
+        assertThat(catchThrowable(() -> waits.read(client))).isInstanceOfAny(KvorumException.class, IOException.class);
+        waits.until(context::cancelled, "the cancellation");
+        waits.next(held).complete("too-late");
     }
 
     @Test
@@ -462,7 +469,7 @@ public abstract class ClientTransportContract {
     void required_cli10_theServiceLearnsWhereACallComesFrom() throws Exception {
         ClientNode node = serving();
         client(node).put("k", "v");
-        RequestContext context = next(node.services().contexts());
+        RequestContext context = waits.next(node.services().contexts());
         assertThat(context.peerAddress()).isNotEmpty();
         assertThat(context.token()).isEmpty();
         assertThat(context.retryId()).isEmpty();
@@ -474,9 +481,9 @@ public abstract class ClientTransportContract {
         TransportClient client = client(node);
         client.useToken("abc.5");
         client.put("k", "v");
-        assertThat(next(node.services().contexts()).token()).contains("abc.5");
+        assertThat(waits.next(node.services().contexts()).token()).contains("abc.5");
         client(node).put("k", "v");
-        assertThat(next(node.services().contexts()).token()).isEmpty();
+        assertThat(waits.next(node.services().contexts()).token()).isEmpty();
     }
 
     @Test
@@ -487,7 +494,7 @@ public abstract class ClientTransportContract {
         assertThat(node.services().requests()).isEmpty();
         TransportClient client = client(node);
         client.put("k", "x".repeat(ClientNode.REQUEST_BYTES_MAX));
-        assertThat(read(client)).as("a request of the allowed size").isNotNull();
+        assertThat(waits.read(client)).as("a request of the allowed size").isNotNull();
     }
 
     @Test
@@ -500,7 +507,7 @@ public abstract class ClientTransportContract {
         node.memory().give(node.memory().bytesMax());
         TransportClient client = client(node);
         client.put("k", value);
-        assertThat(read(client))
+        assertThat(waits.read(client))
                 .as("the response once memory is available again")
                 .isNotNull();
     }
@@ -509,28 +516,28 @@ public abstract class ClientTransportContract {
     void required_cli12_whatTheServiceTookIsGivenBackWhenTheAnswerHasLeft() throws Exception {
         ClientNode node = serving();
         AtomicLong memoryInUse = new AtomicLong();
-        node.services().onRange((request, reply) -> {
+        call.onArrival(node.services(), reply -> {
             node.services().contexts().remove().memory().take(LARGE);
             memoryInUse.set(node.memory().taken());
-            reply.complete(ScriptedServices.found("k", "v"));
+            reply.complete("v");
         });
         TransportClient client = client(node);
-        client.get("k");
-        assertThat(read(client)).isEqualTo("v");
+        call.send(client);
+        call.assertResponse(waits.read(client), "v");
         assertThat(memoryInUse.get()).as("client memory in use").isGreaterThanOrEqualTo(LARGE);
-        await(() -> node.memory().taken() == 0, "the memory of a completed call to be released");
+        waits.until(() -> node.memory().taken() == 0, "the memory of a completed call to be released");
     }
 
     @Test
     void required_cli12_anAbortedCallKeepsNothing() throws Exception {
         ClientNode node = holding();
         TransportClient client = client(node);
-        client.get("k");
-        RequestContext context = next(node.services().contexts());
+        call.send(client);
+        RequestContext context = waits.next(node.services().contexts());
         assertThat(context.memory().take(LARGE)).isTrue();
         client.close();
-        await(() -> node.memory().taken() == 0, "the memory of an aborted call to be released");
-        next(held).complete(ScriptedServices.found("k", "too-late"));
+        waits.until(() -> node.memory().taken() == 0, "the memory of an aborted call to be released");
+        waits.next(held).complete("too-late");
         assertThat(context.memory().take(LARGE))
                 .as("taking memory after the call has ended")
                 .isFalse();
@@ -542,8 +549,8 @@ public abstract class ClientTransportContract {
         ClientNode node = serving();
         TransportClient client = client(node);
         client.addWatcher("first");
-        ScriptedWatch watch = next(node.services().watches());
-        next(watch.calls());
+        ScriptedWatch watch = waits.next(node.services().watches());
+        waits.next(watch.calls());
         watch.setDemand(0);
         Optional<InputStream> acknowledgements = client.acknowledgements();
         acknowledgements.ifPresent(RequestFlood::discard);
@@ -556,12 +563,14 @@ public abstract class ClientTransportContract {
         assertServed(node);
 
         watch.setDemand(1);
-        assertThat(next(watch.calls())).isEqualTo("CREATE_REQUEST");
+        assertThat(waits.next(watch.calls())).isEqualTo("CREATE_REQUEST");
         int rest = flood.stop() - 1;
         confirmIf(acknowledgements.isPresent(), watch, 1);
         watch.setDemand(rest);
         for (int i = 0; i < rest; i++) {
-            assertThat(next(watch.calls())).as("request %d after the pause", i).isEqualTo("CREATE_REQUEST");
+            assertThat(waits.next(watch.calls()))
+                    .as("request %d after the pause", i)
+                    .isEqualTo("CREATE_REQUEST");
             confirmIf(acknowledgements.isPresent(), watch, i + 2L);
         }
         assertThat(watch.unwantedRequests())

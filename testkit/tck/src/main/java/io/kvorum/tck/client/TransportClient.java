@@ -19,7 +19,7 @@ public interface TransportClient extends AutoCloseable {
     /** Sends a put without waiting for the response. The key and the value contain no spaces or line breaks. */
     void put(String key, String value) throws IOException;
 
-    /** Sends a get of one key without waiting for the response. */
+    /** Sends a get of one key without waiting for the response. Never called if {@link ClientTransportContract#hasGet} is false. */
     void get(String key) throws IOException;
 
     /** Watches one key from now on. A client that watches sends no other requests. */

@@ -3,6 +3,7 @@ package io.kvorum.tck.client;
 /** A rule that {@link WrongClientTransport} breaks. */
 enum ClientFlaw {
     CLI_1_HAS_TWO_TABLES,
+    CLI_1_ACKNOWLEDGES_FAILED_PUTS,
     CLI_1_ENDS_STREAMS_WITHOUT_A_WORD,
     CLI_2_TELLS_NOBODY,
     CLI_2_LEAVES_WATCHES_OPEN,

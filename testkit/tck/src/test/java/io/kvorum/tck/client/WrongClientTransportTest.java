@@ -66,6 +66,13 @@ class WrongClientTransportTest {
         }
     }
 
+    static class Cli1AcknowledgesFailedPuts extends PublishOnlyContractTest {
+        @Override
+        protected ClientTransportFactory factory() {
+            return new WrongFactory(super.factory(), ClientFlaw.CLI_1_ACKNOWLEDGES_FAILED_PUTS);
+        }
+    }
+
     static class Cli1EndsStreamsWithoutAWord extends Wrong {
         Cli1EndsStreamsWithoutAWord() {
             super(ClientFlaw.CLI_1_ENDS_STREAMS_WITHOUT_A_WORD);
@@ -196,6 +203,7 @@ class WrongClientTransportTest {
     Stream<DynamicTest> eachFlawIsNoticed() {
         return Stream.of(
                 notices(Cli1HasTwoTables.class, "required_cli1_everyErrorReachesTheClientInOneForm"),
+                notices(Cli1AcknowledgesFailedPuts.class, "required_cli1_everyErrorReachesTheClientInOneForm"),
                 notices(Cli1EndsStreamsWithoutAWord.class, "optional_cli1_aStreamEndsWithItsError"),
                 notices(Cli2TellsNobody.class, "required_cli2_aClientThatVanishesCancelsItsCall"),
                 notices(Cli2TellsNobody.class, "optional_cli2_aCallThatIsGivenUpIsCancelledAndTheConnectionGoesOn"),

@@ -96,7 +96,12 @@ final class WrongKv implements Kv {
 
     @Override
     public void put(RequestContext context, PutRequest request, Reply<PutAnswer> reply) {
-        right.put(new WrongCall(context, flaw, budget), request, reply);
+        Reply<PutAnswer> acknowledged =
+                Reply.of(reply::complete, error -> reply.complete(new PutAnswer(ScriptedServices.HEADER, null)));
+        right.put(
+                new WrongCall(context, flaw, budget),
+                request,
+                flaw == ClientFlaw.CLI_1_ACKNOWLEDGES_FAILED_PUTS ? acknowledged : reply);
     }
 
     @Override

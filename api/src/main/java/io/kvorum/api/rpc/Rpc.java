@@ -28,6 +28,15 @@ public record Rpc<S, Q extends Message, A>(
         paths = List.copyOf(paths);
     }
 
+    /**
+     * The method's name in gRPC, such as {@code etcdserverpb.KV/Put}.
+     *
+     * @since 1.14
+     */
+    public String fullName() {
+        return method.getService().getFullName() + "/" + method.getName();
+    }
+
     /** The same RPC, called in another way. */
     public Rpc<S, Q, A> withCall(Call<S, Q, A> other) {
         return new Rpc<>(method, service, need, request, other, paths);

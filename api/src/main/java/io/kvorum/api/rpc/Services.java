@@ -30,6 +30,8 @@ public final class Services {
     /** Those that were called by their request, under its type. */
     private final Map<Class<?>, Rpc<?, ?, ?>> called = new ConcurrentHashMap<>();
 
+    private final Map<String, Rpc<?, ?, ?>> calledByName = new ConcurrentHashMap<>();
+
     private Services(Map<Class<?>, Object> services, List<Rpc<?, ?, ?>> rpcs) {
         this.services = services;
         this.rpcs = rpcs;
@@ -86,18 +88,20 @@ public final class Services {
      * Calls a unary RPC by name, as a client does. The caller's message classes need not be the service's, so this also reaches a plug-in in
      * another class loader. An unknown name fails the call with {@code UNIMPLEMENTED}.
      *
-     * @param method as in gRPC, such as {@code counter.Counter/Add}
+     * @param method as in gRPC, such as {@code counter.Counter/Increment}
      * @param response the parser of the method's response
      * @since 1.14
      */
     public <A> void call(String method, RequestContext context, Message request, Parser<A> response, Reply<A> reply) {
-        Optional<Rpc<?, ?, ?>> named = rpcs.stream()
-                .filter(rpc -> rpc.call() instanceof Rpc.Unary
-                        && method.equals(rpc.method().getService().getFullName() + "/"
-                                + rpc.method().getName())
-                        && find(rpc.service()).isPresent())
-                .findFirst();
-        if (named.isEmpty()) {
+        Rpc<?, ?, ?> named = calledByName.computeIfAbsent(
+                method,
+                name -> rpcs.stream()
+                        .filter(rpc -> rpc.call() instanceof Rpc.Unary
+                                && name.equals(rpc.fullName())
+                                && find(rpc.service()).isPresent())
+                        .findFirst()
+                        .orElse(null));
+        if (named == null) {
             reply.fail(
                     KvorumException.withText(StatusCode.UNIMPLEMENTED, "unknown unary method " + method, Retry.NEVER));
             return;
@@ -110,9 +114,9 @@ public final class Services {
                         reply),
                 reply::fail);
         parse(
-                named.get().request().getParserForType(),
+                named.request().getParserForType(),
                 request.toByteArray(),
-                own -> call(named.get(), context, own, encoded),
+                own -> call(named, context, own, encoded),
                 reply);
     }
 

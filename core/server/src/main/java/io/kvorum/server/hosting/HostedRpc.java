@@ -60,7 +60,7 @@ final class HostedRpc<S, Q extends Message, A> {
             }
         };
         Consumer<KvorumException> fail = error -> end.accept(() -> reply.fail(checked(error)));
-        Reply<A> checked = Reply.of(
+        Reply<A> validating = Reply.of(
                 response -> {
                     if (isValid(response, fail)) {
                         end.accept(() -> reply.complete(response));
@@ -71,7 +71,7 @@ final class HostedRpc<S, Q extends Message, A> {
         call.onCancel(() -> fail.accept(ErrorCode.CONTEXT_CANCELED.exception()));
         call.execute(() -> {
             if (!call.cancelled()) {
-                method.call(service, call, request, checked);
+                method.call(service, call, request, validating);
             }
         });
     }

@@ -47,7 +47,7 @@ final class InterceptedServices {
 
     /** Wraps the row of a plug-in's RPC, whose service cannot be looked up. */
     static <S, Q extends Message, A> Rpc.Call<S, Q, A> of(Rpc<S, Q, A> rpc, InterceptorChain chain) {
-        String name = nameOf(rpc);
+        String name = rpc.fullName();
         if (rpc.call() instanceof Rpc.Unary<S, Q, A> unary) {
             return (Rpc.Unary<S, Q, A>) (service, context, request, reply) ->
                     chain.unary(name, context, request, reply, next -> unary.call(service, context, request, next));
@@ -63,16 +63,12 @@ final class InterceptedServices {
         };
     }
 
-    private static String nameOf(Rpc<?, ?, ?> rpc) {
-        return rpc.method().getService().getFullName() + "/" + rpc.method().getName();
-    }
-
     private static <S> Services withProxy(Services services, Class<S> type, InterceptorChain chain) {
         return services.withService(type, service -> {
             Map<Method, Route> routes = new HashMap<>();
             for (Rpc<?, ?, ?> rpc : services.rpcs()) {
                 if (rpc.service() == type) {
-                    routes.put(methodOf(rpc), new Route(nameOf(rpc), rpc));
+                    routes.put(methodOf(rpc), new Route(rpc.fullName(), rpc));
                 }
             }
             return type.cast(Proxy.newProxyInstance(

@@ -5,9 +5,20 @@ cd /var/lib/kvorum
 [ -n "${SURVIVOR:-}" ] || rm -f recovered
 [ -f data/member/kvorum.identity ] || exit 0
 id=$(sed -n 's/^member-id=//p' data/member/kvorum.identity)
-if ! members=$(ctl member list); then
+
+# The Service leads only to ready members. If there is none, the cluster may need this member for its quorum, so it must start. A member
+# that is slow to respond is waited for. A connection that times out can mean either, depending on the network plug-in.
+unconnected=0
+until members=$(ctl --dial-timeout=10s --command-timeout=20s member list 2>&1); do
+  echo "$members"
+  case $members in
+    *"no server is available"*"timed out"*) [ $((unconnected += 1)) -ge 3 ] || continue ;;
+    *"deadline exceeded"* | *"request timed out"*) sleep 1 && continue ;;
+  esac
   echo "Cannot list the members; starting with the existing data."
-elif [ -n "$id" ] && ! echo "$members" | grep -q "^$id, "; then
+  exit 0
+done
+if [ -n "$id" ] && ! echo "$members" | grep -q "^$id, "; then
   echo "Member $id is no longer in the cluster; moving its data to /var/lib/kvorum/removed."
   rm -rf removed
   mv data removed

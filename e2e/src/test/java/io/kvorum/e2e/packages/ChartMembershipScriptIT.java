@@ -1,0 +1,58 @@
+package io.kvorum.e2e.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.testing.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The decision of the chart's init container {@code check-membership} on the volume of a removed member, without a pod. */
+final class ChartMembershipScriptIT {
+    private static final Path SCRIPT = Path.of("../distribution/src/main/chart/scripts/check-membership.sh");
+
+    /** Fails so many times with the given error, and then lists one member. */
+    private static final String CLIENT = """
+        set -eu
+        ctl() {
+          echo >>calls
+          [ $(wc -l <calls) -gt "$FAILURES" ] || { echo "Error: $ERROR" >&2; return 1; }
+          echo "abc, started, kvorum-0"
+        }
+        """;
+
+    @TempDir
+    Path volume;
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, '', true",
+        "4, context deadline exceeded, true",
+        "1, 'etcdserver: request timed out', true",
+        "2, 'no server is available: kvorum:2379: timed out', true",
+        "3, 'no server is available: kvorum:2379: timed out', false",
+        "1, 'no server is available: kvorum:2379: connection refused', false",
+        "1, 'etcdserver: authentication failed', false"
+    })
+    void waitsForASlowClusterButNotForOneThatIsDown(String failures, String error, boolean replaced)
+            throws IOException {
+        Files.createDirectories(volume.resolve("data/member"));
+        Files.writeString(volume.resolve("data/member/kvorum.identity"), "member-id=def\n");
+        String script = CLIENT + Files.readString(SCRIPT).replace("cd /var/lib/kvorum\n", "");
+
+        try (ChildProcess shell = ChildProcess.start(
+                List.of("sh", "-c", script),
+                volume,
+                volume.resolve("check.log"),
+                Map.of("FAILURES", failures, "ERROR", error))) {
+            assertThat(shell.exitStatus()).as(shell::log).isZero();
+        }
+
+        assertThat(volume.resolve(replaced ? "removed" : "data")).isDirectory();
+    }
+}

@@ -10,6 +10,8 @@ echo kvorumutl: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
 set "_kv_java=java"
 :run
 
+rem Java converts its arguments to the system's code page. With this copy, the program notices if characters were lost.
+set _kv_arguments=%*
 "%_kv_java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djdk.console=java.base ^
   --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED ^
   --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ^

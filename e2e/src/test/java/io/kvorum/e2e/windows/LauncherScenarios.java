@@ -110,6 +110,16 @@ final class LauncherScenarios {
         }
     }
 
+    /** The arguments come from variables, because this JVM would convert them too. */
+    @Test
+    void argumentsOutsideTheCodePageAreRefused() throws Exception {
+        for (String program : List.of("kvorumctl", "kvorumutl")) {
+            ProcessBuilder launcher = launcher(program, "version", "%WORD%");
+            launcher.environment().put("WORD", "\u043a\u043b\u044e\u0447\u0e01");
+            assertThat(run(128, launcher)).contains("the system's code page");
+        }
+    }
+
     private Kvorum.Builder member(String data) {
         return Kvorum.embedded().dataDirectory(directory.resolve(data)).port(0);
     }

@@ -4,6 +4,7 @@ import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The environment as the caller passed it to the launcher, before the shell and the launcher changed it. */
 public final class CallerEnvironment {
@@ -16,7 +17,8 @@ public final class CallerEnvironment {
     public static Map<String, String> read() {
         String copy = System.getenv(COPY);
         if (copy == null || copy.isEmpty()) {
-            return System.getenv();
+            // The arguments may contain a password, which programs that a command starts must not inherit.
+            return System.getenv(RawArguments.TYPED_ON_WINDOWS) == null ? System.getenv() : withoutArguments();
         }
         // Decoded as the JVM decodes its own environment, so that unchanged variables compare equal.
         Charset charset = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
@@ -27,6 +29,14 @@ public final class CallerEnvironment {
                 variables.putIfAbsent(entry.substring(0, equals), entry.substring(equals + 1));
             }
         }
+        return variables;
+    }
+
+    /** Names are not case-sensitive on Windows. */
+    private static Map<String, String> withoutArguments() {
+        Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        variables.putAll(System.getenv());
+        variables.remove(RawArguments.TYPED_ON_WINDOWS);
         return variables;
     }
 }

@@ -7,6 +7,7 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
+import java.util.List;
 
 /** A command-line program. This class handles its process and its output errors; a subclass runs its commands. */
 public abstract class Tool {
@@ -43,14 +44,24 @@ public abstract class Tool {
      */
     public final void executeAndExit(String[] arguments) {
         Output out = Output.standard(new FileOutputStream(FileDescriptor.out));
+        Output error = Output.error(new FileOutputStream(FileDescriptor.err), out);
+        List<String> typed;
+        try {
+            typed = RawArguments.of(arguments);
+        } catch (Failure altered) {
+            error.line("Error: " + altered.getMessage());
+            error.flush();
+            Runtime.getRuntime().halt(altered.status());
+            return;
+        }
         Invocation invocation = new Invocation(
                 arguments[0],
-                RawArguments.of(arguments),
+                typed,
                 CallerEnvironment.read(),
                 Path.of(""),
                 new FileInputStream(FileDescriptor.in),
                 out,
-                Output.error(new FileOutputStream(FileDescriptor.err), out),
+                error,
                 new ProcessSurroundings());
         // Halt instead of exit, which would run the shutdown hook that handles Ctrl-C.
         Runtime.getRuntime().halt(status(invocation));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What curl users see, on the port that gRPC clients use too. */
@@ -58,14 +59,15 @@ public class HttpIT {
         }
     }
 
-    /** 127.0.0.2 is this machine as well, and no address that anybody named. */
+    /** On Linux, 127.0.0.2 is this machine as well, and no address that anybody named. */
     @Test
     void s3_s13_allApisAreServedAtAllAddressesOfOnePort() {
         String port = ":" + ServerProcess.freePort();
         String url = "http://0.0.0.0" + port;
         try (EmbeddedServers servers = new EmbeddedServers()) {
             servers.inMemory("listen-client-urls", url, "advertise-client-urls", url, "enable-v2", "true");
-            for (String address : List.of("127.0.0.1" + port, "127.0.0.2" + port)) {
+            for (String address :
+                    List.of("127.0.0.1" + port, (OS.LINUX.isCurrentOs() ? "127.0.0.2" : "localhost") + port)) {
                 try (GrpcClient client = new GrpcClient(address)) {
                     assertThat(client.cluster()
                                     .memberList(MemberListRequest.getDefaultInstance())

@@ -19,6 +19,6 @@ final class MachineTimeTest {
 
     @Test
     void theMachinesOwnTimeCanBeRead() {
-        assertThat(MachineTime.now().all()).isPositive();
+        assertThat(MachineTime.now().all() > 0).isEqualTo(ProcessUsage.HAS_PROC);
     }
 }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program as people start it: by its launcher, and by a link with the name etcdctl. */
@@ -48,6 +50,7 @@ final class LauncherIT {
 
     /** Any bytes, whatever the locale; and a reader that goes early, of which nothing is said. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere, arguments that are not UTF-8 are refused")
     void bytesAndPipesAreThoseOfTheShell() throws Exception {
         try (EmbeddedServers servers = new EmbeddedServers()) {
             String endpoints = " --endpoints=" + servers.inMemory().clientEndpoint() + " ";

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 
 final class NodeMetricsTest {
     private final NodeMetrics metrics = new NodeMetrics();
@@ -103,7 +104,8 @@ final class NodeMetricsTest {
         try (ThreadedNodeRuntime runtime = new ThreadedNodeRuntime(Path.of("unused"), 2)) {
             ProcessMetrics.register(runtime);
             assertThat(runtime.metrics().exposition())
-                    .containsPattern("process_resident_memory_bytes [1-9]\\d+\n")
+                    .containsPattern(
+                            "process_resident_memory_bytes " + (OS.LINUX.isCurrentOs() ? "[1-9]\\d+\n" : "NaN"))
                     .containsPattern("process_cpu_seconds_total \\d")
                     .containsPattern("process_open_fds [1-9]")
                     .containsPattern("process_max_fds [1-9]")

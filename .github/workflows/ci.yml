@@ -50,3 +50,17 @@ jobs:
           export HOME=/root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run $SUITES
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - name: Run the quick tier
+        run: mvn -B -ntp verify

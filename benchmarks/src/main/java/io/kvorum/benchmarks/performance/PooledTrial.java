@@ -33,7 +33,9 @@ abstract class PooledTrial implements Trial {
             try (ClientPool clients = new ClientPool(server.connect(CONNECTIONS), server.pids())) {
                 long before = writtenToDisk(server);
                 results.addAll(server.supervise(() -> run(clients)));
-                after.put(Figure.WRITTEN, (double) (writtenToDisk(server) - before) / clients.writtenBytes());
+                if (ProcessUsage.HAS_PROC) {
+                    after.put(Figure.WRITTEN, (double) (writtenToDisk(server) - before) / clients.writtenBytes());
+                }
             }
             long resident = server.pids().stream()
                     .mapToLong(ProcessUsage::residentBytes)
@@ -48,7 +50,9 @@ abstract class PooledTrial implements Trial {
     }
 
     private static long writtenToDisk(MeasuredServer server) {
-        return server.pids().stream().mapToLong(ProcessUsage::writtenBytes).sum();
+        return ProcessUsage.HAS_PROC
+                ? server.pids().stream().mapToLong(ProcessUsage::writtenBytes).sum()
+                : 0;
     }
 
     final Result result(String part, Measurement measured) {

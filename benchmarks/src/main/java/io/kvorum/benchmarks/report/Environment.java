@@ -1,8 +1,11 @@
 package io.kvorum.benchmarks.report;
 
 import com.google.common.hash.Hashing;
+import com.sun.management.OperatingSystemMXBean;
 import io.kvorum.benchmarks.server.ProgramRun;
+import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -10,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -36,14 +40,11 @@ final class Environment {
                         System.getProperty("os.name"),
                         System.getProperty("os.version"),
                         System.getProperty("os.arch")));
-        facts.put(
-                "processors",
-                Runtime.getRuntime().availableProcessors() + " × " + field("/proc/cpuinfo", "model name"));
-        facts.put("memory", field("/proc/meminfo", "MemTotal"));
+        facts.put("processors", Runtime.getRuntime().availableProcessors() + " × " + processorModel());
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        facts.put("memory", system.getTotalMemorySize() / 1024 + " kB");
         facts.put("file system", Files.getFileStore(directory).type());
-        facts.put(
-                "load average at the start",
-                Files.readString(Path.of("/proc/loadavg")).split(" ")[0]);
+        facts.put("load average at the start", String.format(Locale.ROOT, "%.2f", system.getSystemLoadAverage()));
         return facts;
     }
 
@@ -80,9 +81,10 @@ final class Environment {
         return checksums;
     }
 
-    private static String field(String file, String name) throws IOException {
-        return Files.readAllLines(Path.of(file)).stream()
-                .filter(line -> line.startsWith(name))
+    private static String processorModel() throws IOException {
+        List<String> lines = ProcessUsage.HAS_PROC ? Files.readAllLines(Path.of("/proc/cpuinfo")) : List.of();
+        return lines.stream()
+                .filter(line -> line.startsWith("model name"))
                 .map(line -> line.substring(line.indexOf(':') + 1).strip())
                 .findFirst()
                 .orElse("unknown");

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Time of all processors since the machine's start, in ticks, from {@code /proc/stat}: Linux only.
+ * Time of all processors since the machine's start, in ticks, from {@code /proc/stat}. Without that, no time passes and all shares are zero.
  *
  * @param all every tick, idle ones too
  * @param used by any process here
@@ -20,6 +20,9 @@ public record MachineTime(long all, long used, long stolen) {
     private static final int WAITING_FOR_DISKS = 5;
 
     public static MachineTime now() {
+        if (!ProcessUsage.HAS_PROC) {
+            return new MachineTime(0, 0, 0);
+        }
         try (var lines = Files.lines(Path.of("/proc/stat"))) {
             return of(lines.findFirst().orElseThrow());
         } catch (IOException missing) {

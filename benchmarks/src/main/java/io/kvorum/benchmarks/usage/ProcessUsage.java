@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 
-/** What a process has used, read from {@code /proc}: Linux only. */
+/** What a process has used, read from {@code /proc}. Without that, {@link PortableUsage} stands in where it can. */
 public final class ProcessUsage {
     public static final double TICKS_PER_SECOND = 100;
 
@@ -15,10 +15,15 @@ public final class ProcessUsage {
 
     private static final int SYSTEM_TIME_OF_CHILDREN = 14;
 
+    public static final boolean HAS_PROC = Files.isReadable(Path.of("/proc/self/stat"));
+
     private ProcessUsage() {}
 
     /** User and system time so far, in seconds, with that of children that have ended: scripts start programs. */
     public static double cpuSeconds(long pid) {
+        if (!HAS_PROC) {
+            return PortableUsage.cpuSeconds(pid);
+        }
         String stat = read(pid, "stat");
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         return IntStream.rangeClosed(USER_TIME, SYSTEM_TIME_OF_CHILDREN)
@@ -29,10 +34,10 @@ public final class ProcessUsage {
 
     /** Resident memory in bytes. */
     public static long residentBytes(long pid) {
-        return bytes(read(pid, "status"), "VmRSS:");
+        return HAS_PROC ? bytes(read(pid, "status"), "VmRSS:") : PortableUsage.residentBytes(pid);
     }
 
-    /** Bytes that the process has caused to be written to storage so far, also through mapped files. */
+    /** Bytes that the process has caused to be written to storage so far, also through mapped files. Needs {@link #HAS_PROC}. */
     public static long writtenBytes(long pid) {
         return read(pid, "io")
                 .lines()
@@ -49,6 +54,9 @@ public final class ProcessUsage {
 
     /** How many files, connections among them, a process may have open. */
     public static long openFilesMax(long pid) {
+        if (!HAS_PROC) {
+            return Long.MAX_VALUE;
+        }
         return read(pid, "limits")
                 .lines()
                 .filter(line -> line.startsWith("Max open files"))

@@ -1,2 +1,2 @@
-/** What processes and the machine use, from {@code /proc}: Linux only. */
+/** What processes and the machine use. Systems without {@code /proc} report less. */
 package io.kvorum.benchmarks.usage;

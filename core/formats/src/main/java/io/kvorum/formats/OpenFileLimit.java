@@ -21,12 +21,17 @@ public final class OpenFileLimit {
     }
 
     public static OpenFileLimit ofProcess() {
+        return new OpenFileLimit(limitOfProcess().orElse(UNKNOWN_LIMIT));
+    }
+
+    /** Empty if the system does not report it. */
+    public static OptionalLong limitOfProcess() {
         // Loading the bean takes a hundredth of the startup time, so it is only the fallback.
-        return new OpenFileLimit(limitIn(Path.of("/proc/self/limits"))
-                .orElseGet(
-                        () -> ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                                ? system.getMaxFileDescriptorCount()
-                                : UNKNOWN_LIMIT));
+        OptionalLong limit = limitIn(Path.of("/proc/self/limits"));
+        return limit.isEmpty()
+                        && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? OptionalLong.of(system.getMaxFileDescriptorCount())
+                : limit;
     }
 
     /** The soft limit in Linux's format; empty if the file or the number is missing. */
@@ -60,8 +65,13 @@ public final class OpenFileLimit {
 
     /** Counts the open files of this process, in time proportional to their number; empty if the system does not report it. */
     public static OptionalLong countOpenFiles() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? OptionalLong.of(system.getOpenFileDescriptorCount())
-                : OptionalLong.empty();
+        try {
+            return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                    ? OptionalLong.of(system.getOpenFileDescriptorCount())
+                    : OptionalLong.empty();
+        } catch (InternalError unreadable) {
+            // On Linux, the JDK throws this if it cannot list /proc/self/fd, for example because no descriptor is left.
+            return OptionalLong.empty();
+        }
     }
 }

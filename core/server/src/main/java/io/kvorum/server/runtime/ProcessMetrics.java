@@ -1,5 +1,6 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.formats.OpenFileLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,12 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the operating system says of this process, under Prometheus' usual names. Linux shows it below {@code /proc};
- * elsewhere, and in sandboxes that hide it, a value is NaN.
+ * What the operating system says of this process, under Prometheus' usual names. Memory and network figures come from
+ * {@code /proc}; without that, they are NaN.
  */
 public final class ProcessMetrics {
-    // The unit in which Linux shows processor time to programs: 1/100 s on every architecture.
-    private static final double TICKS_PER_SECOND = 100;
     private static final Path PROCESS = Path.of("/proc/self");
 
     /** What Linux means by "unlimited": the largest number without a sign of 64 bits. */
@@ -53,7 +52,10 @@ public final class ProcessMetrics {
 
     /** How many files this process may hold open; NaN if unknown. */
     public static double openFilesMax() {
-        return firstNumber(PROCESS.resolve("limits"), "Max open files");
+        return OpenFileLimit.limitOfProcess().stream()
+                .asDoubleStream()
+                .findAny()
+                .orElse(Double.NaN);
     }
 
     private static double startSeconds() {
@@ -70,11 +72,10 @@ public final class ProcessMetrics {
     }
 
     private static double openFiles() {
-        try (Stream<Path> files = Files.list(PROCESS.resolve("fd"))) {
-            return files.count();
-        } catch (IOException unreadable) {
-            return Double.NaN;
-        }
+        return OpenFileLimit.countOpenFiles().stream()
+                .asDoubleStream()
+                .findAny()
+                .orElse(Double.NaN);
     }
 
     /** All that the process' network has carried, as Linux does not count by process. The line of names comes first. */
@@ -91,15 +92,11 @@ public final class ProcessMetrics {
     }
 
     private static double processorSeconds() {
-        try {
-            String line = Files.readString(PROCESS.resolve("stat"));
-            // The program's name stands in parentheses and may contain anything; user and system time follow as the
-            // twelfth and thirteenth field after it.
-            String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ");
-            return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
-        } catch (IOException unreadable) {
-            return Double.NaN;
-        }
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(time -> time.toMillis() / 1_000.0)
+                .orElse(Double.NaN);
     }
 
     private static double firstNumber(Path file, String lineStart) {

@@ -126,6 +126,9 @@
       junit.jupiter.execution.timeout.mode=disabled_on_debug
     </kvorum.test.limits>
 
+    <jib.version>3.5.2</jib.version>
+    <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
+    <license-plugin.version>2.7.1</license-plugin.version>
     <archetype-plugin.version>3.4.1</archetype-plugin.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
@@ -140,7 +143,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <jackson.version>2.23.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <guice.version>7.0.0</guice.version>
     <picocli.version>4.7.7</picocli.version>
     <caffeine.version>3.3.1</caffeine.version>
@@ -149,10 +152,10 @@
     <jjwt.version>0.13.0</jjwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <ratis.version>3.2.2</ratis.version>
-    <postgresql.version>42.7.12</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
     <gson.version>2.15.0</gson.version>
-    <jline.version>3.30.6</jline.version>
+    <jline.version>3.30.17</jline.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
 
@@ -992,6 +995,8 @@
             <!-- What is missing is a matter of review; generated messages have hardly any -->
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
+            <!-- Uses the class path. On the module path, Javadoc rejects the name of ratis-metrics-default -->
+            <legacyMode>true</legacyMode>
             <!-- Each module starts a JVM for some seconds: compiled once and quickly, it takes half of the processor's time -->
             <additionalJOptions>
               <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
@@ -1078,6 +1083,29 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
         </plugin>
+        <!-- Lists the libraries that an artifact bundles, with their licences. 2.7 is the last line that runs on Maven 3.8 -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>${license-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>third-party</id>
+              <phase>generate-resources</phase>
+              <goals>
+                <goal>add-third-party</goal>
+              </goals>
+              <configuration>
+                <outputDirectory>${project.build.directory}/third-party</outputDirectory>
+                <thirdPartyFilename>META-INF/licenses/THIRD-PARTY.txt</thirdPartyFilename>
+                <excludedGroups>io\.kvorum|org\.junit.*|org\.opentest4j|org\.apiguardian</excludedGroups>
+                <excludedScopes>test</excludedScopes>
+                <failOnMissing>true</failOnMissing>
+                <force>true</force>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <!-- Makes the templates of archetypes -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -1094,12 +1122,12 @@
         <plugin>
           <groupId>com.google.cloud.tools</groupId>
           <artifactId>jib-maven-plugin</artifactId>
-          <version>3.5.2</version>
+          <version>${jib.version}</version>
           <dependencies>
             <dependency>
               <groupId>com.google.cloud.tools</groupId>
               <artifactId>jib-layer-filter-extension-maven</artifactId>
-              <version>0.3.0</version>
+              <version>${jib-layer-filter.version}</version>
             </dependency>
           </dependencies>
         </plugin>

@@ -183,6 +183,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+      </plugin>
       <!-- With these entries "java -jar" needs no flag: opens and exports are Chronicle's, native access that of Netty -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -395,7 +399,7 @@
                     <data>
                       <src>${project.build.directory}/kvorum-${project.version}.tar.gz</src>
                       <type>archive</type>
-                      <includes>*/lib/**,*/plugins/**</includes>
+                      <includes>*/lib/**,*/licenses/**,*/plugins/**</includes>
                       <mapper>
                         <type>perm</type>
                         <strip>1</strip>

@@ -26,7 +26,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>../../distribution/src/main/licenses</directory>
+        <targetPath>META-INF/licenses</targetPath>
+        <includes>
+          <include>com.google.protobuf.txt</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

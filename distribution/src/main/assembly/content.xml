@@ -34,6 +34,14 @@
       </includes>
     </fileSet>
     <fileSet>
+      <directory>src/main/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>target/third-party/META-INF/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>target/man</directory>
       <outputDirectory>share/man</outputDirectory>
     </fileSet>

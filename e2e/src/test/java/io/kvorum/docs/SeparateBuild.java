@@ -42,6 +42,14 @@ public final class SeparateBuild {
         installAggregates();
     }
 
+    /** Uses the artifacts of a release's Maven repository instead of those of this build. */
+    SeparateBuild(Path directory, Path released) throws IOException {
+        this.directory = directory;
+        this.repository = directory.resolve("repository");
+        assumeTrue(System.getProperty("maven.home") != null, "the tests do not run inside Maven");
+        copy(released, repository);
+    }
+
     /** Whether the outer build has made this jar. */
     boolean has(String artifact) {
         return Files.exists(installed(artifact, "jar"));

@@ -28,7 +28,7 @@ public record DeletionSearch(Optional<Inventory> timeline, Optional<String> shor
      * Searches the current history, until a span has a deletion.
      *
      * @param includeReplaced whether to continue in the histories that the current one has replaced
-     * @throws ArchiveException if it is ambiguous which history is current
+     * @throws io.kvorum.archive.format.ArchiveException if it is ambiguous which history is current
      */
     public static DeletionSearch run(Catalogue catalogue, boolean includeReplaced, Probe probe) throws IOException {
         Selection latest = Selection.of(catalogue, Target.LATEST);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,10 +54,17 @@ final class ServerProjectIT {
                 .orElseThrow()
                 .code());
         addOwnPlugin();
-        build.run(project, "package");
+        build.run(project, hasJib() ? "-Pimage" : "-P!image", "-Dimage.base=scratch", "package");
 
         home = project.resolve(NAME);
         shell().succeed(PAGE.blocks("sh").get(1).code().strip() + " --print-config > settings.txt");
+    }
+
+    /** The separate build takes its plug-ins from the outer one's repository. */
+    private static boolean hasJib() {
+        return Files.isDirectory(Path.of(
+                System.getProperty("maven.local.repository"),
+                "com/google/cloud/tools/jib-layer-filter-extension-maven"));
     }
 
     private static void addOwnPlugin() throws IOException {
@@ -80,14 +88,36 @@ final class ServerProjectIT {
     @Test
     void theArchiveHasTheLaunchersAndTheNeededJarsInAtMost60Megabytes() throws IOException {
         assertThat(Files.size(project.resolve("target/" + NAME + ".tar.gz"))).isLessThan(60_000_000);
-        assertThat(home.toFile().list()).containsExactlyInAnyOrder("bin", "conf", "lib", "LICENSE", "NOTICE");
+        assertThat(home.toFile().list())
+                .containsExactlyInAnyOrder("bin", "conf", "lib", "licenses", "LICENSE", "NOTICE");
         assertThat(home.resolve("bin").toFile().list()).containsExactlyInAnyOrder("kvorum", "kvorumctl", "kvorumutl");
         assertThat(home.resolve("conf").toFile().list()).containsExactlyInAnyOrder("jvm.options", "defaults.yml");
         assertThat(home.resolve("lib").toFile().list())
                 .noneMatch(jar -> jar.matches("(chronicle|mapdb|kvorum-console)-.*"));
+        assertThat(home.resolve("licenses/THIRD-PARTY.txt"))
+                .content()
+                .contains("rocksdbjni")
+                .doesNotContain("org.mapdb");
         assertThat(project.resolve("settings.txt"))
                 .content()
                 .containsPattern("storage: rocksdb +# default of this build");
+    }
+
+    @Test
+    void theImageHasTheFilesOfTheArchiveWhereTheChartExpectsThem() throws IOException {
+        assumeTrue(hasJib(), "Jib has not been downloaded; build once with -Pimage");
+        shell().succeed("mkdir -p image/files && cd image && tar xf ../target/" + NAME + "-image.tar"
+                + " && for layer in *.tar.gz; do tar xpf $layer -C files; done");
+        Path files = project.resolve("image/files");
+
+        assertThat(files.toFile().list()).containsExactlyInAnyOrder("opt", "var");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve("var/lib/kvorum"))))
+                .isEqualTo("rwxrwxrwx");
+        assertThat(project.resolve("image/config.json"))
+                .content()
+                .contains("\"Entrypoint\":[\"/opt/kvorum/bin/kvorum\"]", "\"User\":\"10001:10001\"");
+        shell().succeed(
+                        "image/files/opt/kvorum/bin/kvorum --exporters=json-lines --print-config | grep 'storage: rocksdb'");
     }
 
     @Test

@@ -115,8 +115,27 @@
                   <type>tar.gz</type>
                 </artifactItem>
               </artifactItems>
-              <includes>*/bin/kvorum,*/bin/kvorumctl,*/bin/kvorumutl,*/conf/*,*/LICENSE,*/NOTICE</includes>
+              <includes>*/bin/kvorum,*/bin/kvorumctl,*/bin/kvorumutl,*/conf/*,*/licenses/*,*/LICENSE,*/NOTICE</includes>
               <outputDirectory>${project.build.directory}/launcher</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Lists the libraries of this server with their licences, in licenses/THIRD-PARTY.txt -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>@license-plugin.version@</version>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <excludedScopes>test</excludedScopes>
+              <force>true</force>
             </configuration>
           </execution>
         </executions>
@@ -163,4 +182,155 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A container image with the layout of Kvorum's own, which the Helm chart expects. It needs no container engine -->
+    <profile>
+      <id>image</id>
+      <properties>
+        <!-- It needs Java and a shell -->
+        <image.base>eclipse-temurin:25-jre</image.base>
+        <!-- amd64 or arm64, to match rocksdb.platform -->
+        <image.architecture>amd64</image.architecture>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>image</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${project.build.directory}/image"/>
+                    <mkdir dir="${project.build.directory}/image/root/var/lib/kvorum"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>image</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/assembly/server.xml</descriptor>
+                  </descriptors>
+                  <formats>
+                    <format>dir</format>
+                  </formats>
+                  <outputDirectory>${project.build.directory}/image</outputDirectory>
+                  <finalName>kvorum</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The build writes a file. "mvn -Pimage package jib:build -Djib.to.image=NAME" also pushes the image -->
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
+            <version>@jib.version@</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.cloud.tools</groupId>
+                <artifactId>jib-layer-filter-extension-maven</artifactId>
+                <version>@jib-layer-filter.version@</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <from>
+                <image>${image.base}</image>
+                <platforms>
+                  <platform>
+                    <architecture>${image.architecture}</architecture>
+                    <os>linux</os>
+                  </platform>
+                </platforms>
+              </from>
+              <to>
+                <image>${project.artifactId}:${project.version}</image>
+              </to>
+              <extraDirectories>
+                <paths>
+                  <path>
+                    <from>${project.build.directory}/image/kvorum/kvorum</from>
+                    <into>/opt/kvorum</into>
+                  </path>
+                  <path>
+                    <from>${project.build.directory}/image/root</from>
+                  </path>
+                </paths>
+                <permissions>
+                  <permission>
+                    <file>/opt/kvorum/bin/*</file>
+                    <mode>755</mode>
+                  </permission>
+                  <!-- A new volume gets the mode of this directory, and Jib can only make root its owner -->
+                  <permission>
+                    <file>/var/lib/kvorum</file>
+                    <mode>777</mode>
+                  </permission>
+                </permissions>
+              </extraDirectories>
+              <container>
+                <entrypoint>
+                  <arg>/opt/kvorum/bin/kvorum</arg>
+                </entrypoint>
+                <args>
+                  <arg>--data-dir=/var/lib/kvorum/data</arg>
+                  <arg>--listen-client-urls=http://0.0.0.0:2379</arg>
+                  <arg>--advertise-client-urls=http://localhost:2379</arg>
+                </args>
+                <user>10001:10001</user>
+                <workingDirectory>/var/lib/kvorum</workingDirectory>
+                <volumes>
+                  <volume>/var/lib/kvorum</volume>
+                </volumes>
+                <ports>
+                  <port>2379</port>
+                  <port>2380</port>
+                </ports>
+              </container>
+              <outputPaths>
+                <tar>${project.build.directory}/${project.build.finalName}-image.tar</tar>
+              </outputPaths>
+              <!-- Leaves out Jib's own copy of the jars -->
+              <pluginExtensions>
+                <pluginExtension>
+                  <implementation>com.google.cloud.tools.jib.maven.extension.layerfilter.JibLayerFilterExtension</implementation>
+                  <configuration implementation="com.google.cloud.tools.jib.maven.extension.layerfilter.Configuration">
+                    <filters>
+                      <filter>
+                        <glob>/app/**</glob>
+                      </filter>
+                    </filters>
+                  </configuration>
+                </pluginExtension>
+              </pluginExtensions>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>buildTar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

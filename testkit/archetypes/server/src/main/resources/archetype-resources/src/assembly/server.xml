@@ -4,9 +4,13 @@
     <format>tar.gz</format>
   </formats>
   <fileSets>
-    <!-- First, because the first file with a name wins -->
+    <!-- These two come first, because the first file with a name wins -->
     <fileSet>
       <directory>conf</directory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/launcher/kvorum-${kvorum.version}</directory>

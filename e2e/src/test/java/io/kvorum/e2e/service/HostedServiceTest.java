@@ -300,6 +300,24 @@ final class HostedServiceTest {
                     "the memory");
         }
 
+        /** The same happens to the calls that remain when the member shuts down. */
+        @Test
+        void aCallThatIsCancelledWhileItsServiceBlocksIsAuditedAtOnce() {
+            ProbeService service = plugin.created().join();
+            Future<Sample> blocker = ProbeGrpc.newFutureStub(channel).misbehave(text("block"));
+            service.blocked.acquireUninterruptibly();
+            try {
+                blocker.cancel(true);
+
+                Await.until(
+                        () -> auditLines().stream().anyMatch(line -> line.matches(".*Misbehave.*CANCELED.*")),
+                        60,
+                        "the audit log");
+            } finally {
+                service.unblock.release();
+            }
+        }
+
         @Test
         void aStreamKeepsItsOrderAndIsClosedAfterAFaultOrACancellation() {
             int closedBefore = plugin.created().join().closedChats.availablePermits();

@@ -52,13 +52,15 @@ final class HostedRpc<S, Q extends Message, A> {
         if (!admits(context, bytes, reply::fail)) {
             return;
         }
-        AtomicBoolean ended = new AtomicBoolean();
-        Consumer<Runnable> end = action -> {
-            if (ended.compareAndSet(false, true)) {
-                lane.release(bytes);
-                action.run();
-            }
+        Consumer<Runnable> release = once();
+        Consumer<Runnable> respond = once();
+        Consumer<Runnable> end = response -> {
+            release.accept(() -> lane.release(bytes));
+            respond.accept(response);
         };
+        // Interceptors see a cancellation at once, even if the service blocks. The request's memory is in use until the
+        // lane gets to it.
+        context.onCancel(() -> respond.accept(() -> reply.fail(ErrorCode.CONTEXT_CANCELED.exception())));
         Consumer<KvorumException> fail = error -> end.accept(() -> reply.fail(checked(error)));
         Reply<A> validating = Reply.of(
                 response -> {
@@ -74,6 +76,16 @@ final class HostedRpc<S, Q extends Message, A> {
                 method.call(service, call, request, validating);
             }
         });
+    }
+
+    /** Runs only the first action that it is given. Any thread. */
+    private static Consumer<Runnable> once() {
+        AtomicBoolean used = new AtomicBoolean();
+        return action -> {
+            if (used.compareAndSet(false, true)) {
+                action.run();
+            }
+        };
     }
 
     private void serverStream(Rpc.ServerStream<S, Q, A> method, RequestContext context, Q request, Sink<A> sink) {

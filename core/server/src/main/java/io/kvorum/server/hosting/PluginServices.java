@@ -45,6 +45,7 @@ public final class PluginServices {
             Service service = resources.opened(
                     "service " + part.name(),
                     part.call(() -> ((ServiceFactory) part.factory()).create(configuration.of(part), context)));
+            resources.<AutoCloseable>opened("thread of service " + part.name(), lane::warnIfBlocked);
             for (Rpc<?, ?, ?> rpc : rpcsOf(part, service, served)) {
                 served.add(guard.apply(hosted(rpc, service, lane)));
             }

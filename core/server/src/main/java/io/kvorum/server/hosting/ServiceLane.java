@@ -3,11 +3,13 @@ package io.kvorum.server.hosting;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -27,7 +29,15 @@ final class ServiceLane {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLane.class);
     private static final int TASKS_PER_TURN = 256;
 
+    private static final long BLOCKED_SECONDS = 2;
+    private static final long NO_TASK = Long.MIN_VALUE;
+
     private final String name;
+    private final Clock clock;
+
+    /** When the running task began; {@link #NO_TASK} if there is none, or if it has been reported. */
+    private final AtomicLong taskStart = new AtomicLong(NO_TASK);
+
     private final Consumer<Runnable> asPlugin;
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -38,6 +48,7 @@ final class ServiceLane {
     /** @param asPlugin runs a task with the plug-in's context class loader */
     ServiceLane(String name, NodeRuntime runtime, Consumer<Runnable> asPlugin) {
         this.name = name;
+        this.clock = runtime.clock();
         this.asPlugin = asPlugin;
         this.signal = runtime.lane("service-" + name, 1, LaneKind.WAITING).signal(this::work);
         runtime.metrics()
@@ -51,6 +62,7 @@ final class ServiceLane {
 
     /** Returns whether there was room. A request of any size fits while no other is pending. */
     boolean reserve(int requestBytes) {
+        warnIfBlocked();
         long before = pendingBytes.getAndAdd((long) CALL_BYTES + requestBytes);
         if (before > 0 && before + CALL_BYTES + requestBytes > PENDING_BYTES_MAX) {
             release(requestBytes);
@@ -82,6 +94,7 @@ final class ServiceLane {
             if (task == null) {
                 return;
             }
+            taskStart.set(clock.nanoseconds());
             try {
                 asPlugin.accept(task.work());
             } catch (KvorumException error) {
@@ -91,8 +104,22 @@ final class ServiceLane {
             } catch (Throwable failure) {
                 task.onFailure().accept(failed(failure));
             }
+            warnIfBlocked();
+            taskStart.set(NO_TASK);
         }
         signal.raise();
+    }
+
+    /** Logs each long task once: when a call or the shutdown must wait for it, or else when it has ended. */
+    void warnIfBlocked() {
+        long start = taskStart.get();
+        long seconds = start == NO_TASK ? 0 : TimeUnit.NANOSECONDS.toSeconds(clock.nanoseconds() - start);
+        if (seconds >= BLOCKED_SECONDS && taskStart.compareAndSet(start, NO_TASK)) {
+            LOG.warn(
+                    "the service \"{}\" has blocked its thread for {} s, which delays its other calls and a shutdown",
+                    name,
+                    seconds);
+        }
     }
 
     /** Logs an error that no client receives. {@link #failed} has logged the cause of an internal one. */

@@ -53,13 +53,11 @@ public abstract class ServiceContract {
         return new ServiceUnderTest(factory, config(factory), innerServices());
     }
 
-    /** The inner calls of one successful call. */
+    /** The inner calls of one successful call. None if it fails, which only the test of the samples reports. */
     private List<InnerCalls.Call> innerCallsOf(String method, Message request) {
         try (ServiceUnderTest service = create()) {
-            assertThat(service.call(method, request, ALICE).get(0))
-                    .as("the response of %s", method)
-                    .isNotInstanceOf(KvorumException.class);
-            return List.copyOf(service.inner().calls());
+            boolean failed = service.call(method, request, ALICE).get(0) instanceof KvorumException;
+            return failed ? List.of() : List.copyOf(service.inner().calls());
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.config.Config;
@@ -86,6 +87,10 @@ final class ServiceUnderTest implements AutoCloseable {
                     .call(rpc.service().cast(service), context, (Q) request, Reply.of(ends::add, ends::add));
         } catch (KvorumException refusal) {
             ends.add(refusal);
+        } catch (RuntimeException fault) {
+            // As in a server, it fails only this call.
+            ends.add(KvorumException.withText(
+                    StatusCode.INTERNAL, "the method threw " + fault + " at " + List.of(fault.getStackTrace())));
         }
         return ends;
     }

@@ -5,13 +5,16 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Holds back the end of a client's input until the connection has its handler. A client can send its requests and close while the server still
- * verifies the TLS handshake, or waits for its cluster, and the requests would be discarded. If no handler comes, the timeouts of the
- * handshake and of {@link FirstBytes} close the connection.
+ * verifies the TLS handshake, and the requests would be discarded.
  */
 final class EarlyHalfClose extends ChannelInboundHandlerAdapter {
+    /** No handler comes after an aborted handshake, or while the member waits for its cluster. */
+    private static final long HOLD_SECONDS = 5;
+
     private boolean hasRead;
     private boolean inputEnded;
 
@@ -41,7 +44,14 @@ final class EarlyHalfClose extends ChannelInboundHandlerAdapter {
             ctx.fireUserEventTriggered(event);
         } else if (hasRead) {
             inputEnded = true;
+            ctx.executor().schedule(() -> closeIfHeld(ctx), HOLD_SECONDS, TimeUnit.SECONDS);
         } else {
+            ctx.close();
+        }
+    }
+
+    private static void closeIfHeld(ChannelHandlerContext ctx) {
+        if (!ctx.isRemoved()) {
             ctx.close();
         }
     }

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -204,6 +206,19 @@ final class ListenerServiceTest {
 
         Await.until(() -> closedHandlers.get() == 40, SECONDS, "onClose");
         assertThat(services.requests()).hasSize(40 * 50);
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only epoll reports the end of input that is not being read")
+    void aClientThatHasGoneDoesNotWaitForTheMemberToServe() throws IOException {
+        transport.close();
+        transport = listen("test://127.0.0.1:0");
+        transport.bind();
+
+        Socket client = connect("G");
+        client.shutdownOutput();
+
+        assertThat(readToEnd(client)).isEmpty();
     }
 
     @Test

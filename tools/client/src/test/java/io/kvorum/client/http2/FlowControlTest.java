@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,13 +132,19 @@ class FlowControlTest {
         setting(Frames.INITIAL_WINDOW_SIZE, 100);
         setting(Frames.MAX_CONCURRENT_STREAMS, 1);
         ping();
+        try (Http2Stream first = Objects.requireNonNull(connection.tryOpen("a/B", Map.of(), Deadline.NEVER))) {
+            assertThat(connection.tryOpen("a/B", Map.of(), Deadline.NEVER))
+                    .as("a stream beside stream %d", first.id)
+                    .isNull();
+        }
         for (int i = 0; i < 8; i++) {
             start(() -> {
-                try (Http2Stream stream = Objects.requireNonNull(connection.tryOpen("a/B", Map.of(), Deadline.NEVER))) {
+                try (Http2Stream stream = openWhenThereIsRoom()) {
                     stream.send(new byte[0], true, Deadline.NEVER);
                 }
             });
         }
+
         assertThat(readData(8 * 5)).isEqualTo(8 * 5);
     }
 
@@ -184,6 +191,18 @@ class FlowControlTest {
                     assertThat(failure.status()).isEqualTo(expected);
                     assertThat(failure.retry()).isEqualTo(Retry.UNKNOWN_OUTCOME);
                 });
+    }
+
+    /** A full connection refuses a call, for which the pool would open another one. */
+    private Http2Stream openWhenThereIsRoom() {
+        while (true) {
+            Http2Stream stream = connection.tryOpen("a/B", Map.of(), Deadline.NEVER);
+            if (stream != null) {
+                return stream;
+            }
+            assertThat(connection.usable()).isTrue();
+            LockSupport.parkNanos(100_000);
+        }
     }
 
     private Thread startSender(int bytes) {

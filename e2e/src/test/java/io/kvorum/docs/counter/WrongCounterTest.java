@@ -1,6 +1,7 @@
 package io.kvorum.docs.counter;
 
 import static io.kvorum.tck.ContractRun.notices;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.google.protobuf.Message;
 import io.kvorum.api.Kv;
@@ -17,7 +18,9 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A counter that breaks a rule fails that rule's test. The archetype's project covers SVC-3. */
 final class WrongCounterTest {
@@ -32,6 +35,22 @@ final class WrongCounterTest {
                         CounterContractTest.class,
                         RetriesAfterErrors.class,
                         "required_svc4_aWriteThatTimedOutIsNotRepeated"));
+    }
+
+    @Test
+    void theTestsThatNeedAFailingSampleAreSkipped() {
+        EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(AlwaysFails.class))
+                .execute()
+                .testEvents()
+                .assertStatistics(counts -> counts.failed(1).aborted(4).succeeded(1));
+    }
+
+    static final class AlwaysFails extends Flawed {
+        @Override
+        void txn(Kv kv, RequestContext context, TxnRequest request, Reply<TxnAnswer> reply) {
+            throw new IllegalStateException("not implemented");
+        }
     }
 
     static final class EndsTwice extends Flawed {

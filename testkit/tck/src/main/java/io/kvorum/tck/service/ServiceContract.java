@@ -2,6 +2,7 @@ package io.kvorum.tck.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.protobuf.Message;
 import io.kvorum.api.error.ErrorCode;
@@ -53,11 +54,13 @@ public abstract class ServiceContract {
         return new ServiceUnderTest(factory, config(factory), innerServices());
     }
 
-    /** The inner calls of one successful call. None if it fails, which only the test of the samples reports. */
+    /** The inner calls of one successful call. If it fails, the test is skipped, because the test of the samples reports that. */
     private List<InnerCalls.Call> innerCallsOf(String method, Message request) {
         try (ServiceUnderTest service = create()) {
-            boolean failed = service.call(method, request, ALICE).get(0) instanceof KvorumException;
-            return failed ? List.of() : List.copyOf(service.inner().calls());
+            if (service.call(method, request, ALICE).get(0) instanceof KvorumException failure) {
+                abort("the sample request of " + method + " fails (SVC-2): " + failure.getMessage());
+            }
+            return List.copyOf(service.inner().calls());
         }
     }
 
@@ -142,6 +145,7 @@ public abstract class ServiceContract {
 
     @Test
     void required_svc5_closeMayBeRepeatedDuringCalls() {
+        sampleRequests().forEach(this::innerCallsOf);
         try (ServiceUnderTest service = create()) {
             sampleRequests().forEach((method, request) -> service.start(method, request, ALICE, BOB));
             assertThatCode(service.service()::close).doesNotThrowAnyException();

@@ -1,5 +1,6 @@
 package io.kvorum.tck.service;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -23,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** A service on a thread of its own, over scripted inner services. Closing it checks that no call has ended twice. */
 final class ServiceUnderTest implements AutoCloseable {
@@ -32,8 +35,9 @@ final class ServiceUnderTest implements AutoCloseable {
 
     private final ThreadedRuntime runtime = new ThreadedRuntime(Path.of("unused"));
     private final Lane queue = runtime.lane("service", 10_000);
-    private final Executor lane =
-            task -> assertThat(queue.offer(task)).as("room for another task").isTrue();
+    private final AtomicReference<@Nullable RuntimeException> firstFault = new AtomicReference<>();
+    private final Executor lane = task ->
+            assertThat(queue.offer(() -> run(task))).as("room for another task").isTrue();
     private final InnerCalls inner = new InnerCalls(lane);
     private final List<List<Object>> endings = new CopyOnWriteArrayList<>();
     private final Service service;
@@ -42,6 +46,14 @@ final class ServiceUnderTest implements AutoCloseable {
     ServiceUnderTest(ServiceFactory factory, Config config, Services services) {
         service = factory.create(config, new Context(runtime, inner.before(services), lane));
         rpcs = service.rpcs();
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException fault) {
+            firstFault.compareAndSet(null, fault);
+        }
     }
 
     Service service() {
@@ -56,12 +68,16 @@ final class ServiceUnderTest implements AutoCloseable {
         return inner;
     }
 
-    /** Starts a call for each token, all before any inner call has ended. Returns their responses and errors. */
+    /** Starts a call for each token, all before any inner call has ended. Returns their responses and errors. A call that is open when a task throws has failed. */
     List<Object> call(String method, Message request, String... tokens) {
         List<List<Object>> started = start(method, request, tokens);
         Await.until(
-                () -> started.stream().noneMatch(List::isEmpty), CALL_SECONDS, "the calls of " + method + " to end");
-        return started.stream().map(ends -> ends.get(0)).toList();
+                () -> firstFault.get() != null || started.stream().noneMatch(List::isEmpty),
+                CALL_SECONDS,
+                "the calls of " + method + " to end");
+        return started.stream()
+                .map(ends -> ends.isEmpty() ? internalError(requireNonNull(firstFault.get())) : ends.get(0))
+                .toList();
     }
 
     /** The same without waiting for the calls to end. */
@@ -89,10 +105,14 @@ final class ServiceUnderTest implements AutoCloseable {
             ends.add(refusal);
         } catch (RuntimeException fault) {
             // As in a server, it fails only this call.
-            ends.add(KvorumException.withText(
-                    StatusCode.INTERNAL, "the method threw " + fault + " at " + List.of(fault.getStackTrace())));
+            ends.add(internalError(fault));
         }
         return ends;
+    }
+
+    private static KvorumException internalError(RuntimeException fault) {
+        return KvorumException.withText(
+                StatusCode.INTERNAL, "the service threw " + fault + " at " + List.of(fault.getStackTrace()));
     }
 
     @Override
@@ -100,9 +120,8 @@ final class ServiceUnderTest implements AutoCloseable {
         Await.result(CompletableFuture.runAsync(() -> {}, lane));
         service.close();
         runtime.close();
-        assertThat(runtime.haltReason())
-                .as("an exception in a task of the service")
-                .isNull();
+        assertThat(firstFault.get()).as("an exception in a task of the service").isNull();
+        assertThat(runtime.haltReason()).as("an error in a task of the service").isNull();
         assertThat(endings).as("the responses and errors of each call").allMatch(ends -> ends.size() <= 1);
     }
 }

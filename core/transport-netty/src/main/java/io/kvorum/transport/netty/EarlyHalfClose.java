@@ -5,7 +5,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back the end of a client's input until the connection has its handler. A client can send its requests and close while the server still
@@ -16,7 +18,9 @@ final class EarlyHalfClose extends ChannelInboundHandlerAdapter {
     private static final long HOLD_SECONDS = 5;
 
     private boolean hasRead;
-    private boolean inputEnded;
+
+    /** Set once the input has ended. */
+    private @Nullable Future<?> timeout;
 
     /** On the event loop, once the handler has been given the bytes that were kept. */
     static void release(Channel channel) {
@@ -43,22 +47,19 @@ final class EarlyHalfClose extends ChannelInboundHandlerAdapter {
         if (!(event instanceof ChannelInputShutdownEvent)) {
             ctx.fireUserEventTriggered(event);
         } else if (hasRead) {
-            inputEnded = true;
-            ctx.executor().schedule(() -> closeIfHeld(ctx), HOLD_SECONDS, TimeUnit.SECONDS);
+            timeout = ctx.executor().schedule(() -> ctx.close(), HOLD_SECONDS, TimeUnit.SECONDS);
         } else {
-            ctx.close();
-        }
-    }
-
-    private static void closeIfHeld(ChannelHandlerContext ctx) {
-        if (!ctx.isRemoved()) {
             ctx.close();
         }
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        if (inputEnded && ctx.channel().isActive()) {
+        if (timeout == null) {
+            return;
+        }
+        timeout.cancel(false);
+        if (ctx.channel().isActive()) {
             ctx.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
         }
     }

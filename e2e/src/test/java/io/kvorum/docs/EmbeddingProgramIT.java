@@ -1,5 +1,6 @@
 package io.kvorum.docs;
 
+import static io.kvorum.docs.ProjectFiles.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -57,7 +58,7 @@ final class EmbeddingProgramIT {
 
         // Programs that were written against kvorum-embedded rely on its Logback.
         Path pom = project.resolve("pom.xml");
-        Files.writeString(pom, Files.readString(pom).replace("kvorum-member", "kvorum-embedded"));
+        replace(pom, "kvorum-member", "kvorum-embedded");
         assertThat(buildAndRun(0)).contains("\"revision\":\"2\"", "INFO").doesNotContain("DEBUG");
         assertThat(librariesOfTheProgram()).anyMatch(jar -> jar.startsWith("logback-classic"));
     }
@@ -66,7 +67,7 @@ final class EmbeddingProgramIT {
     void theIsolatedMemberNeedsNoAdviceAndBringsNoLibrary() throws Exception {
         fillIn("dependency", Page.of("docs/embedding.md").blocks("xml").get(0).code());
         Path program = project.resolve("src/main/java/demo/Program.java");
-        Files.writeString(program, Files.readString(program).replace("io.kvorum.server.", "io.kvorum.isolated."));
+        replace(program, "io.kvorum.server.", "io.kvorum.isolated.");
         assertThat(buildAndRun(0)).contains("\"revision\":\"2\"").doesNotContain("DEBUG", "SLF4J");
         assertThat(librariesOfTheProgram()).isEmpty();
 

@@ -1,5 +1,6 @@
 package io.kvorum.docs;
 
+import static io.kvorum.docs.ProjectFiles.replace;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -221,10 +222,5 @@ final class PluginProjectIT {
               <packaging>pom</packaging>
               %s
             </project>""".formatted(content));
-    }
-
-    private static void replace(Path file, String text, String replacement) throws IOException {
-        assertThat(file).content().contains(text);
-        Files.writeString(file, Files.readString(file).replace(text, replacement));
     }
 }

@@ -1,12 +1,12 @@
 package io.kvorum.docs;
 
+import static io.kvorum.docs.ProjectFiles.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.e2e.Programs;
 import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -94,10 +94,6 @@ final class ReleaseIT {
                 "call.refuse(io.kvorum.api.error.ErrorCode.PERMISSION_DENIED.exception()); //");
 
         assertThat(build.run(directory.resolve("mine"), "test")).containsPattern("Tests run: [1-9]\\d*, Failures: 0");
-    }
-
-    private static void replace(Path file, String text, String replacement) throws IOException {
-        Files.writeString(file, Files.readString(file).replace(text, replacement));
     }
 
     private static Shell shell() {

@@ -1,5 +1,6 @@
 package io.kvorum.docs;
 
+import static io.kvorum.docs.ProjectFiles.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -88,7 +89,7 @@ final class SpringBootIT {
         Path project = directory.resolve("shop");
         build.copy(template, project);
         Path pom = project.resolve("pom.xml");
-        Files.writeString(pom, Files.readString(pom).replace("<!-- dependencies -->", dependencies));
+        replace(pom, "<!-- dependencies -->", dependencies);
         for (Page.Block block : page.blocks("java")) {
             if (sections.test(block.section())) {
                 boolean test = block.section().equals("A server for tests");

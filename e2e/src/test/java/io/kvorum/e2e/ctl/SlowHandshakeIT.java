@@ -2,8 +2,8 @@ package io.kvorum.e2e.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kvorum.server.Kvorum;
+import io.kvorum.testing.Await;
 import io.kvorum.testing.TcpProxy;
 import java.io.InputStream;
 import java.net.URI;
@@ -19,7 +19,7 @@ final class SlowHandshakeIT {
             .setting("peer-transport", "none")
             .start();
     private final TcpProxy proxy = new TcpProxy(0, connection -> {
-        Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(3));
+        Await.pause(Duration.ofSeconds(3));
         connection.relay(
                 URI.create(server.clientEndpoint()).getPort(), InputStream::transferTo, InputStream::transferTo);
     });

@@ -120,6 +120,11 @@ final class PlantedProtocolBugsTest {
                         "PaxosProtocol",
                         "forwarder.readIndex(requestId);",
                         "replica.outbox().answerRead(requestId, commitIndex());"),
+                paxos(
+                        "ignores the responses to a follower's reads",
+                        "PaxosProtocol",
+                        "forwarder.onReadIndexResponse(from, response);",
+                        ""),
                 paxos("sends without end", "Phase2", "sendAll();", "sendAll(); beginRound();"),
                 paxos("fails an assertion", "Phase2", "sendAll();", "throw new AssertionError();"),
                 paxos(
@@ -145,6 +150,13 @@ final class PlantedProtocolBugsTest {
                         "incarnation, random, new RecoveredState(new io.kvorum.replication.log.HardState("
                                 + "recovered.hardState().term(), Optional.empty(), recovered.hardState().commit()),"
                                 + " recovered.termRuns(), recovered.entries(), recovered.appliedIndex(), recovered.membership())));"),
+                raft(
+                        "counts its own vote before the sync",
+                        "Candidate",
+                        "void onStored() {",
+                        "void beforeReady() {",
+                        "if (!member.voteIsSyncing())",
+                        "if (true)"),
                 raft("votes before the sync", "Role", "outbox().promise(from,", "outbox().send(from,"),
                 raft(
                         "votes for a candidate whose log is behind",
@@ -161,6 +173,16 @@ final class PlantedProtocolBugsTest {
                         "Leader",
                         "reads.wantsRound() && member.hasCommittedInTerm()",
                         "reads.wantsRound()"),
+                raft(
+                        "lets every leader read alone",
+                        "RaftCore",
+                        " && member.majority().isOnly(member.self()) &&",
+                        " &&"),
+                raft(
+                        "lets a single voter read alone before the term's first commit",
+                        "RaftCore",
+                        " && member.hasCommittedInTerm()",
+                        ""),
                 raft("lets membership changes overlap", "Leader", "if (isChangingMembers())", "if (false)"),
                 raft(
                         "lets a learner confirm its own reads",

@@ -47,6 +47,7 @@ final class FuzzedCluster {
         Role role = Role.FOLLOWER;
         long commit;
         boolean committedAsLeader;
+        boolean readsAlone;
     }
 
     FuzzedCluster(Setup setup, Observer observer, Coverage coverage) {
@@ -122,8 +123,19 @@ final class FuzzedCluster {
             while (!joining.isEmpty()) {
                 start(joining.remove(0));
             }
+            checkLocalReads();
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             throw Violation.of(step.member(), thrown);
+        }
+    }
+
+    /** The driver serves such reads without the protocol, so one can come at any time, even while the member is paused. */
+    private void checkLocalReads() {
+        for (MemberProcess process : running) {
+            Seen state = Objects.requireNonNull(seen.get(process.id));
+            if (state.readsAlone) {
+                checks.readsAlone(process.id, state.commit);
+            }
         }
     }
 
@@ -228,6 +240,7 @@ final class FuzzedCluster {
         long term = protocol.term();
         long commit = protocol.commitIndex();
         situations.observe(process.id, role, term, commit, protocol.lastIndex());
+        before.readsAlone = protocol.answersReadsAlone();
         if (role != before.role) {
             before.role = role;
             before.committedAsLeader = false;

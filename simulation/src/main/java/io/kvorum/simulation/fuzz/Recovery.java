@@ -48,13 +48,16 @@ final class Recovery {
                         step(Kind.PROPOSE, leader.id, 1);
                     }
                 });
+        await("neither completes nor fails a read", process -> !process.requests.hasOpenReads(), () -> {});
         int firstRead = lastId + 1;
         Predicate<MemberProcess> hasRead = process -> process.requests.lastCompletedRead() >= firstRead;
+        // One read at a time, because a protocol may repeat all open reads at every tick.
         await(
                 "completes no read",
                 hasRead,
-                () -> members().stream().filter(hasRead.negate()).forEach(process -> step(Kind.READ, process.id, 0)));
-        await("neither completes nor fails a read", process -> !process.requests.hasOpenReads(), () -> {});
+                () -> members().stream()
+                        .filter(process -> !hasRead.test(process) && !process.requests.hasOpenReads())
+                        .forEach(process -> step(Kind.READ, process.id, 0)));
     }
 
     private void await(String failure, Predicate<MemberProcess> done, Runnable request) {

@@ -114,6 +114,15 @@ final class SafetyChecks {
         }
     }
 
+    void readsAlone(MemberId member, long commit) {
+        if (commit < lastCommand) {
+            throw new Violation(
+                    "stale read (CON-5)",
+                    "answersReadsAlone() lets member " + member + " read at index " + commit + ", but entry "
+                            + lastCommand + " has been applied");
+        }
+    }
+
     /** The index of the last command that any member has applied. */
     long lastCommand() {
         return lastCommand;

@@ -151,7 +151,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <jjwt.version>0.13.0</jjwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <ratis.version>3.2.2</ratis.version>
+    <ratis.version>3.3.0</ratis.version>
     <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.43.0</checker-qual.version>
     <gson.version>2.15.0</gson.version>

@@ -90,8 +90,8 @@ final class Appender extends LogAppenderBase {
                 try {
                     step(now);
                 } catch (RaftLogIOException | RuntimeException failure) {
-                    // Ratis 3.2.2 does not restart an appender that fails. The log may have been purged while it was
-                    // being read.
+                    // The log may have been purged while it was being read. Ratis would restart the appender without
+                    // a pause.
                     if (isRunning()) {
                         LOG.warn("replication to member {} failed; retrying", id, failure);
                     }

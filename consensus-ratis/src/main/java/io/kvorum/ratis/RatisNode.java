@@ -54,7 +54,7 @@ final class RatisNode implements AutoCloseable {
         ONLY_VOTER,
         MEMBER,
         /**
-         * Ratis' name for a learner. At the promotion, Ratis 3.2.2 waits for the listener's timer thread while holding a lock that the
+         * Ratis' name for a learner. At the promotion, Ratis 3.3.0 waits for the listener's timer thread while holding a lock that the
          * timer thread takes whenever the timer expires. To avoid that deadlock, a listener's first timeout is very long; the promoted
          * follower gets a new timer.
          */

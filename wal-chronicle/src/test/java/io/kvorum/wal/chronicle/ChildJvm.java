@@ -3,6 +3,7 @@ package io.kvorum.wal.chronicle;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ final class ChildJvm {
 
     private static ProcessBuilder builder(LogKind kind, Class<?> program, String... arguments) {
         List<String> command = new ArrayList<>();
-        command.add(ProcessHandle.current().info().command().orElseThrow());
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         if (kind == LogKind.CHRONICLE) {
             command.addAll(FLAGS);
         }

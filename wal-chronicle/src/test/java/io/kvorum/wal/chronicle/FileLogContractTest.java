@@ -1,5 +1,6 @@
 package io.kvorum.wal.chronicle;
 
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
 import io.kvorum.wal.chronicle.record.RecordFormat;
@@ -16,6 +17,10 @@ final class FileLogContractTest extends ChronicleLogContractTest {
     /** What was not synced is not in the file, unless the crash came while it was written: then its beginning may be. */
     @Override
     protected boolean tearTail(Path directory) {
+        if (!Volume.local().overwritesInPlace(directory)) {
+            // On such a file system, for example XFS, overlayfs or APFS, each record is written at once.
+            return super.tearTail(directory);
+        }
         List<SegmentEditor.Place> records = new SegmentEditor(directory).records();
         SegmentEditor.Place last = records.get(records.size() - 1);
         int length = RecordFormat.HEADER_BYTES + last.payloadLength();

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What curl users see, on the port that gRPC clients use too. */
@@ -67,7 +66,7 @@ public class HttpIT {
         try (EmbeddedServers servers = new EmbeddedServers()) {
             servers.inMemory("listen-client-urls", url, "advertise-client-urls", url, "enable-v2", "true");
             for (String address :
-                    List.of("127.0.0.1" + port, (OS.LINUX.isCurrentOs() ? "127.0.0.2" : "localhost") + port)) {
+                    List.of("127.0.0.1" + port, (Loopback.hasSeveralAddresses() ? "127.0.0.2" : "localhost") + port)) {
                 try (GrpcClient client = new GrpcClient(address)) {
                     assertThat(client.cluster()
                                     .memberList(MemberListRequest.getDefaultInstance())

@@ -1,7 +1,7 @@
 package io.kvorum.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.condition.OS.LINUX;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
@@ -9,7 +9,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 final class OpenFileLimitTest {
@@ -17,11 +16,12 @@ final class OpenFileLimitTest {
     Path directory;
 
     @Test
-    @EnabledOnOs(LINUX)
     void linuxTellsTheSameLimitAsTheBean() {
+        Path limits = Path.of("/proc/self/limits");
+        assumeTrue(Files.exists(limits), "there is no /proc");
         UnixOperatingSystemMXBean system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
-        assertThat(OpenFileLimit.limitIn(Path.of("/proc/self/limits"))).hasValue(system.getMaxFileDescriptorCount());
+        assertThat(OpenFileLimit.limitIn(limits)).hasValue(system.getMaxFileDescriptorCount());
     }
 
     @Test

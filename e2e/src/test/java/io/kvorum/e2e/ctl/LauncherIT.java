@@ -1,6 +1,7 @@
 package io.kvorum.e2e.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.server.process.EmbeddedServers;
 import io.kvorum.server.process.PackagedServer;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program as people start it: by its launcher, and by a link with the name etcdctl. */
@@ -50,8 +49,9 @@ final class LauncherIT {
 
     /** Any bytes, whatever the locale; and a reader that goes early, of which nothing is said. */
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere, arguments that are not UTF-8 are refused")
     void bytesAndPipesAreThoseOfTheShell() throws Exception {
+        assumeTrue(
+                Files.exists(Path.of("/proc/self/cmdline")), "without /proc, arguments that are not UTF-8 are refused");
         try (EmbeddedServers servers = new EmbeddedServers()) {
             String endpoints = " --endpoints=" + servers.inMemory().clientEndpoint() + " ";
             String line = "\"$0\" put k \"$(printf '\\303\\251\\377?')\"" + endpoints + "&& \"$0\" get k --hex"

@@ -1,8 +1,10 @@
 package io.kvorum.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.e2e.GrpcClient;
+import io.kvorum.e2e.Loopback;
 import io.kvorum.server.bootstrap.SystemNameService;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
@@ -18,8 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -65,8 +65,8 @@ final class OwnAddressTest {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has more than one loopback address from the beginning")
     void c25_connectionsToMembersComeFromTheAddressInTheCertificate() throws Exception {
+        assumeTrue(Loopback.hasSeveralAddresses(), "this machine has only one loopback address");
         CompletableFuture<Node> first =
                 CompletableFuture.supplyAsync(() -> start("a", "127.0.0.2"), task -> new Thread(task).start());
         try (Node other = start("b", "127.0.0.3");

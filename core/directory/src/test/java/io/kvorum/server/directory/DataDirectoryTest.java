@@ -82,15 +82,19 @@ final class DataDirectoryTest {
         try (DataDirectory first = open()) {
             assertThatThrownBy(this::open).hasMessageContaining("is in use by process");
             Process other = new ProcessBuilder(
-                            ProcessHandle.current().info().command().orElseThrow(),
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
                             "-cp",
                             System.getProperty("java.class.path"),
                             OtherProcess.class.getName(),
                             first.root().toString())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
+            // On Linux without /proc, the JDK cannot tell whether a process exists.
+            long pid = ProcessHandle.current().pid();
             assertThat(new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .contains("is in use by process " + ProcessHandle.current().pid());
+                    .contains("is in use by "
+                            + (ProcessHandle.of(pid).isPresent() ? "process " + pid : "another process"));
         }
     }
 

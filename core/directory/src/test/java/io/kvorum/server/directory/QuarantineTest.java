@@ -86,7 +86,7 @@ final class QuarantineTest {
             directory.requireReplaceable();
             try (RandomAccessFile sparse =
                     new RandomAccessFile(directory.of("storage").resolve("rows").toFile(), "rw")) {
-                sparse.setLength(Files.getFileStore(root).getTotalSpace() + 1);
+                sparse.setLength(root.toFile().getTotalSpace() + 1);
             }
             assertThatThrownBy(directory::requireReplaceable).hasMessageContaining("Enlarge the disk");
         }

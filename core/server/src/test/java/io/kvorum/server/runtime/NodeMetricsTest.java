@@ -2,6 +2,7 @@ package io.kvorum.server.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
@@ -101,6 +102,7 @@ final class NodeMetricsTest {
 
     @Test
     void theProcessShowsItself() {
+        assumeTrue(ProcessHandle.current().info().startInstant().isPresent(), "on Linux, the JDK needs /proc for this");
         try (ThreadedNodeRuntime runtime = new ThreadedNodeRuntime(Path.of("unused"), 2)) {
             ProcessMetrics.register(runtime);
             assertThat(runtime.metrics().exposition())

@@ -1,6 +1,7 @@
 package io.kvorum.transport.grpc.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -11,7 +12,9 @@ import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.tck.ThreadedRuntime;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -23,11 +26,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
-/** The server may say which address of the machine connections come from. Only Linux has several from the beginning. */
-@EnabledOnOs(OS.LINUX)
+/** The server may say which address of the machine connections come from. */
 final class PeerAddressesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -78,9 +78,15 @@ final class PeerAddressesTest {
 
     @Test
     void aConnectionComesFromTheAddressThatTheServerNames() throws IOException {
+        try (Socket probe = new Socket()) {
+            probe.bind(new InetSocketAddress("127.0.0.5", 0));
+        } catch (BindException missing) {
+            abort("127.0.0.5 is not an address of this machine");
+        }
         try (PeerTransport transport = from("127.0.0.5");
                 ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             call(transport, "http://127.0.0.1:" + other.getLocalPort());
+            other.setSoTimeout((int) LIMIT.toMillis());
             try (Socket connection = other.accept()) {
                 assertThat(connection.getInetAddress().getHostAddress()).isEqualTo("127.0.0.5");
             }

@@ -43,9 +43,17 @@ final class Environment {
         facts.put("processors", Runtime.getRuntime().availableProcessors() + " × " + processorModel());
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         facts.put("memory", system.getTotalMemorySize() / 1024 + " kB");
-        facts.put("file system", Files.getFileStore(directory).type());
+        facts.put("file system", fileSystem(directory));
         facts.put("load average at the start", String.format(Locale.ROOT, "%.2f", system.getSystemLoadAverage()));
         return facts;
+    }
+
+    private static String fileSystem(Path directory) {
+        try {
+            return Files.getFileStore(directory).type();
+        } catch (IOException noMountTable) {
+            return "unknown";
+        }
     }
 
     /** The server's options from its file and the environment, without secrets. */

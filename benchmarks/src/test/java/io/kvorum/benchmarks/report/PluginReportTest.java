@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the report on recorded test results, with a server that never starts. {@code PluginProjectIT} uses a real one. */
 @Tag("slow")
-@EnabledOnOs(OS.LINUX)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the server is a shell script")
 final class PluginReportTest {
     private static final String MINE = "mine=--storage=mine";
     private static final String DAMAGE_TEST = "(name='required_sto8_\\w+')/>";

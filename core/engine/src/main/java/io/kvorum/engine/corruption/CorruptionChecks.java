@@ -255,7 +255,11 @@ public final class CorruptionChecks {
     }
 
     private HashVerdict verdict(Map<MemberId, Integer> hashes) {
-        return HashVerdict.of(hashes, cluster.view().members().size());
+        ClusterView view = cluster.view();
+        return HashVerdict.of(
+                hashes,
+                view.members().size(),
+                view.voters().stream().map(voter -> new MemberId(voter.getID())).toList());
     }
 
     private static Object describe(HashVerdict verdict) {

@@ -25,6 +25,9 @@ final class PlantedProtocolBugsTest {
         assertThat(result.failure()).isPresent();
         assertThat(result.failure().get().diagram()).contains("<svg", "VIOLATION");
         assertThat(result.failure().get().violation()).doesNotContain("not repeatable");
+        if (bug.name().equals("acknowledges before the sync")) {
+            assertThat(result.failure().get().trace()).contains("BEFORE ITS SYNC");
+        }
     }
 
     static List<Mutant> paxosBugs() {

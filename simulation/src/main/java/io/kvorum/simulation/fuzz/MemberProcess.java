@@ -187,7 +187,7 @@ final class MemberProcess {
             }
         }
         if (!muted) {
-            ready.messages().forEach(envelope -> send(packet(envelope)));
+            ready.messages().forEach(this::sendAtOnce);
         }
         for (Envelope envelope : ready.promises()) {
             if (ready.promisesAfter() == 0) {
@@ -201,6 +201,15 @@ final class MemberProcess {
         ready.fetches().forEach(this::fetch);
         ready.snapshotsFor().forEach(follower -> tasks.add(() -> sendSnapshot(follower)));
         ready.install().ifPresent(snapshot -> tasks.add(() -> install(snapshot)));
+    }
+
+    private void sendAtOnce(Envelope envelope) {
+        // The violation that follows is often far from this cause, so the trace points it out.
+        if (envelope.message() instanceof PeerMessage.Acknowledgement early
+                && early.matchIndex() > protocol.storedIndex()) {
+            cluster.observer.note(id, () -> "acknowledges entry " + early.matchIndex() + " BEFORE ITS SYNC");
+        }
+        send(packet(envelope));
     }
 
     private Packet packet(Envelope envelope) {

@@ -162,9 +162,9 @@ public final class ProtocolFuzzer {
         long seeds = Long.getLong("kvorum.fuzz.seeds", DEFAULT_SEEDS);
         Result result = search(Long.getLong("kvorum.fuzz.seed", 1), seeds);
         result.failure().ifPresent(failure -> {
-            throw new AssertionError(
-                    failure.violation() + "\n\n" + failure.trace() + "\n\nDiagram: " + save(failure, diagrams)
-                            + "\nTo repeat it: -Dkvorum.fuzz.seed=" + failure.seed() + " -Dkvorum.fuzz.seeds=1");
+            throw new AssertionError(failure.violation() + "\n\n" + failure.trace() + "\n\nDiagram: "
+                    + save(failure, diagrams) + "\nTo repeat it, run this test with -Dkvorum.fuzz.seed="
+                    + failure.seed() + " -Dkvorum.fuzz.seeds=1");
         });
         List<Situation> missed = Situation.missedBy(result.coverage());
         if (seeds >= DEFAULT_SEEDS && !missed.isEmpty()) {

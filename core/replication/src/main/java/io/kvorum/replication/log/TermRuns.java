@@ -57,7 +57,8 @@ public final class TermRuns {
             throw new IllegalStateException("entry " + index + " does not follow " + lastIndex);
         }
         if (term < lastTerm()) {
-            throw new IllegalStateException("term " + term + " at " + index + " is below term " + lastTerm());
+            throw new IllegalStateException(
+                    "entry " + index + " has term " + term + ", but the entry before it has term " + lastTerm());
         }
         if (runs == 0 || terms[runs - 1] != term) {
             if (runs == starts.length) {

@@ -59,6 +59,13 @@
         <directory>../../distribution/src/main/licenses</directory>
         <targetPath>META-INF/licenses</targetPath>
       </resource>
+      <resource>
+        <directory>../..</directory>
+        <includes>
+          <include>NOTICE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -72,6 +72,9 @@ final class LicencesIT {
             assertThat(zip.getInputStream(zip.getEntry("META-INF/licenses/" + LIST)))
                     .asString(StandardCharsets.UTF_8)
                     .contains("com.google.protobuf:protobuf-java");
+            assertThat(zip.getInputStream(zip.getEntry("META-INF/NOTICE")))
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("The Kvorum authors");
             assertThat(zip.getEntry("META-INF/licenses/com.google.protobuf.txt"))
                     .isNotNull();
         }

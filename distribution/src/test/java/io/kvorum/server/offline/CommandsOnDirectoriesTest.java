@@ -71,7 +71,7 @@ final class CommandsOnDirectoriesTest {
         assertThat(salvage("").out()).endsWith("""
                         , from the storage
                         lost:
-                          all changes after the last flush of the storage, because there is no log (see --wal-dir)
+                          all changes after the last flush of the storage, because there is no readable log (see --wal-dir)
                         """);
         delete(directory.resolve("new"));
         assertThat(salvage(" --write-out=json").out())
@@ -110,11 +110,14 @@ final class CommandsOnDirectoriesTest {
                 .hasMessageNotContaining("is damaged");
     }
 
-    @Test
-    void rootLeavesTheFilesToTheOwnerOfTheDirectory() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rootLeavesTheFilesToTheOwnerOfTheDirectory(boolean outputExists) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can change the owner of a file");
         Path data = copy();
-        Files.createDirectory(directory.resolve("new"));
+        if (outputExists) {
+            Files.createDirectory(directory.resolve("new"));
+        }
         for (Path file : everythingIn(directory)) {
             Files.setAttribute(file, "unix:uid", 4711);
         }
@@ -149,7 +152,7 @@ final class CommandsOnDirectoriesTest {
         assertThat(salvage(" --snapshot=backup.db").out()).endsWith("""
                          at revision 7, from backup.db
                         lost:
-                          all changes after the snapshot, including users and roles, because there is no log (see --wal-dir)
+                          all changes after the snapshot, including users and roles, because there is no readable log (see --wal-dir)
                         """);
         delete(directory.resolve("new"));
         Files.move(directory.resolve("backup.db"), damaged.resolve("backup.db"));

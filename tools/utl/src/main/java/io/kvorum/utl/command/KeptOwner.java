@@ -37,25 +37,33 @@ final class KeptOwner {
         void visit(PosixFileAttributeView file, Object key) throws IOException;
     }
 
-    private KeptOwner(Path directory, SecureDirectoryStream<Path> parent) throws IOException {
+    private KeptOwner(Path directory, SecureDirectoryStream<Path> parent, PosixFileAttributes original)
+            throws IOException {
         this.directory = directory;
         this.parent = parent;
-        original = view(parent, directory).readAttributes();
+        this.original = original;
         visitFilesOfRoot(parent, directory, (file, key) -> earlier.add(key));
     }
 
-    /** Call this before the command writes. Returns those of its directories that exist and are another user's, if root runs it. */
+    /**
+     * Call this before the command writes. If root runs it, returns those of its directories that are another user's, and a new output
+     * directory whose source is.
+     */
     static List<KeptOwner> ofDirectoriesIn(CommandLine line, Invocation invocation) {
         List<KeptOwner> owners = new ArrayList<>();
-        for (String flag : List.of("data-dir", "output", "output-dir")) {
+        for (String flag : List.of("data-dir", "wal-dir", "output", "output-dir")) {
             if (ROOT.equals(System.getProperty("user.name"))
                     && line.has(flag)
                     && !line.text(flag).isEmpty()) {
                 Path directory = invocation.file(line.text(flag));
                 try {
-                    if (Files.isDirectory(directory)
-                            && !ROOT.equals(Files.getOwner(directory).getName())) {
-                        addIfSupported(directory.toRealPath(), owners);
+                    if (isAnotherUsers(directory)) {
+                        addIfSupported(directory.toRealPath(), directory, owners);
+                    } else if (flag.equals("output") && line.words().size() == 1) {
+                        addIfNew(
+                                directory.toAbsolutePath(),
+                                invocation.file(line.words().get(0)),
+                                owners);
                     }
                 } catch (IOException | DirectoryIteratorException failure) {
                     throw new ComponentException("cannot read " + directory + ": " + failure, failure);
@@ -65,11 +73,25 @@ final class KeptOwner {
         return owners;
     }
 
+    private static boolean isAnotherUsers(Path directory) throws IOException {
+        return Files.isDirectory(directory)
+                && !ROOT.equals(Files.getOwner(directory).getName());
+    }
+
+    private static void addIfNew(Path output, Path source, List<KeptOwner> owners) throws IOException {
+        if (Files.notExists(output, NOFOLLOW_LINKS)
+                && Files.isDirectory(output.resolveSibling("."))
+                && isAnotherUsers(source)) {
+            addIfSupported(output, source, owners);
+        }
+    }
+
+    /** @param model has the owner and the group that the new files get */
     @SuppressWarnings("StreamResourceLeak") // closed by restore
-    private static void addIfSupported(Path directory, List<KeptOwner> owners) throws IOException {
-        DirectoryStream<Path> parent = Files.newDirectoryStream(directory.resolve(".."));
+    private static void addIfSupported(Path directory, Path model, List<KeptOwner> owners) throws IOException {
+        DirectoryStream<Path> parent = Files.newDirectoryStream(directory.resolveSibling("."));
         if (parent instanceof SecureDirectoryStream<Path> secure && directory.getFileName() != null) {
-            owners.add(new KeptOwner(directory, secure));
+            owners.add(new KeptOwner(directory, secure, Files.readAttributes(model, PosixFileAttributes.class)));
         } else {
             parent.close();
         }

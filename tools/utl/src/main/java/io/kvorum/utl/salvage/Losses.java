@@ -94,8 +94,8 @@ final class Losses {
             all.add(Loss.of(
                             "end",
                             plan.base() == Plan.Base.SNAPSHOT
-                                    ? "all changes after the snapshot, including users and roles, because there is no log (see --wal-dir)"
-                                    : "all changes after the last flush of the storage, because there is no log (see --wal-dir)")
+                                    ? "all changes after the snapshot, including users and roles, because there is no readable log (see --wal-dir)"
+                                    : "all changes after the last flush of the storage, because there is no readable log (see --wal-dir)")
                     .with("after", plan.to()));
         } else if (!log.damage().isEmpty()) {
             // Only a log that opens has a reliable end: readable records after the first damage do not rule out more

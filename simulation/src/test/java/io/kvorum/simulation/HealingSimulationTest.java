@@ -8,6 +8,7 @@ import io.kvorum.simulation.invariant.Limit;
 import io.kvorum.simulation.node.Parts;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -58,7 +59,12 @@ class HealingSimulationTest {
     @Test
     void theClusterBecomesWholeAndLosesNothing() {
         Coverage coverage = new Coverage();
-        for (long seed = BASE_SEED; seed < BASE_SEED + SEEDS; seed++) {
+        List<String> missing = new ArrayList<>(REQUIRED);
+        Stream.of(JoinStep.values()).map(JoinStep::crashes).forEach(missing::add);
+        // The rarest events occur in a few percent of the runs, so some base seeds need more runs to reach them.
+        long runs = 0;
+        while (runs < (missing.isEmpty() ? SEEDS : 4 * SEEDS)) {
+            long seed = BASE_SEED + runs++;
             SimulationSettings settings = quiet(seed % 3 == 0 ? 5 : 3, DefaultParts.raft());
             if (seed % 10 == 0) {
                 settings = settings.withDuration(Duration.ofSeconds(30)).withClientPause(60);
@@ -68,11 +74,10 @@ class HealingSimulationTest {
                     .as("seed %d:%n%s", seed, result.trace())
                     .isEmpty();
             coverage.addAll(result.coverage());
+            missing.removeIf(event -> coverage.of(event) > 0);
         }
-        assertThat(Stream.concat(REQUIRED.stream(), Stream.of(JoinStep.values()).map(JoinStep::crashes)))
-                .as("reached, of%n%s", coverage.toText())
-                .allMatch(event -> coverage.of(event) > 0);
-        assertThat(coverage.of("runs without a verdict")).isLessThanOrEqualTo(SEEDS / 20);
+        assertThat(missing).as("not reached, with%n%s", coverage.toText()).isEmpty();
+        assertThat(coverage.of("runs without a verdict")).isLessThanOrEqualTo(runs / 20);
     }
 
     @ParameterizedTest

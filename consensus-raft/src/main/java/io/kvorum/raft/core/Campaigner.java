@@ -75,6 +75,11 @@ abstract sealed class Campaigner extends Role permits PreCandidate, Candidate {
 
     @Override
     final void onMembershipChanged(Membership before) {
-        count();
+        if (member.mayCampaign()) {
+            count();
+        } else {
+            // Voters that do not know of its removal could elect it, and those that do would never follow it.
+            transitions.becomeFollower(member.term(), Optional.empty());
+        }
     }
 }

@@ -1072,6 +1072,16 @@
                       <ignoreClass>module-info</ignoreClass>
                       <ignoreClass>META-INF.*</ignoreClass>
                     </ignoreClasses>
+                    <dependencies>
+                      <!-- It bundles JSpecify's four annotations without relocating them. They contain no code -->
+                      <dependency>
+                        <groupId>org.apache.ratis</groupId>
+                        <artifactId>ratis-thirdparty-misc</artifactId>
+                        <ignoreClasses>
+                          <ignoreClass>org.jspecify.annotations.*</ignoreClass>
+                        </ignoreClasses>
+                      </dependency>
+                    </dependencies>
                   </banDuplicateClasses>
                 </rules>
               </configuration>

@@ -29,7 +29,7 @@ final class MappedWriteIT {
             Path directory = disk.root().resolve("wal");
             Process writer = ChildJvm.start(LogKind.CHRONICLE, MappedWriteIT.class, directory.toString());
             try (BufferedReader output = writer.inputReader()) {
-                assertThat(output.readLine()).isEqualTo("synced");
+                assertThat(output.readLine()).isEqualTo("ready");
                 Path segment = SegmentLayout.directory(directory, 1);
                 assertThat(segment.resolve(SegmentLayout.CHRONICLE_TABLE)).exists();
                 assertThat(LoopDisk.run(
@@ -67,14 +67,17 @@ final class MappedWriteIT {
         WriteAheadLog log = factory.create(config, TestLog.context(directory, runtime, 1024))
                 .open((lsn, type, payload) -> {});
         try {
-            for (int i = 1; i <= RECORDS + 1; i++) {
+            for (int i = 1; i < RECORDS; i++) {
                 log.append((byte) 1, Bytes.utf8("record " + i));
-                if (i >= RECORDS) {
-                    log.sync();
-                    System.out.println("synced");
-                    System.in.readAllBytes();
-                }
             }
+            log.sync();
+            // The first append after a sync begins with a system call, which would fail before the mapped write.
+            log.append((byte) 1, Bytes.utf8("record " + RECORDS));
+            System.out.println("ready");
+            System.in.readAllBytes();
+            log.append((byte) 1, Bytes.utf8("one more"));
+            log.sync();
+            System.out.println("synced");
         } catch (WalFailedException | InternalError failure) {
             failure.printStackTrace(System.out);
             Runtime.getRuntime().halt(1);

@@ -42,6 +42,9 @@ final class ArchiveSimulationTest {
     private static final long SEEDS = 8 * Long.getLong("kvorum.sim.times", 1);
     private static final SimulationSettings SETTINGS = SimulationSettings.of(3, DefaultParts.raft());
 
+    private static final List<String> REQUIRED =
+            List.of("overlapping sessions", "a new timeline", "a merge", "retention", "a restore");
+
     /** The time that a healed archive has to catch up. */
     private static final Duration LAG = Duration.ofSeconds(1);
 
@@ -53,7 +56,8 @@ final class ArchiveSimulationTest {
 
     @Test
     void everyRestoreHasTheStateThatTheClusterHad() {
-        for (long seed = BASE_SEED; seed < BASE_SEED + SEEDS; seed++) {
+        // Only about one run in ten begins a new timeline, so some base seeds need more runs.
+        for (long seed = BASE_SEED; seed < BASE_SEED + (reached.containsAll(REQUIRED) ? SEEDS : 10 * SEEDS); seed++) {
             try {
                 run(seed);
             } catch (IOException | AssertionError failure) {
@@ -61,7 +65,7 @@ final class ArchiveSimulationTest {
             }
         }
         assertThat(injected).containsExactly(UnreliableStore.Fault.values());
-        assertThat(reached).contains("overlapping sessions", "a new timeline", "a merge", "retention", "a restore");
+        assertThat(reached).containsAll(REQUIRED);
     }
 
     private void run(long seed) throws IOException {

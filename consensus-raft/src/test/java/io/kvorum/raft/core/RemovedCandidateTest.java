@@ -2,7 +2,6 @@ package io.kvorum.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,28 +13,20 @@ final class RemovedCandidateTest {
     @ValueSource(booleans = {true, false})
     void aCandidateThatLearnsOfItsRemovalGivesUp(boolean preVote) {
         if (!preVote) {
-            run("no-pre-vote");
+            cluster.run("no-pre-vote");
         }
-        run("cluster 1 2 3 4 5", "settle", "tick 1 5", "settle", "remove 1 5");
-        for (int i = 0; i < 50 && !status(1).contains("commit=3"); i++) {
-            run("step 1");
+        cluster.runAll("cluster 1 2 3 4 5", "settle", "tick 1 5", "settle", "remove 1 5");
+        for (int i = 0; i < 50 && !cluster.statusOf(1).contains("commit=3"); i++) {
+            cluster.run("step 1");
         }
-        run("isolate 1", "settle", "crash 1", "crash 2", "crash 3", "crash 4", "settle", "heal");
-        for (int i = 0; i < 20 && !status(5).contains("CANDIDATE"); i++) {
-            run("tick 5");
+        cluster.runAll("isolate 1", "settle", "crash 1", "crash 2", "crash 3", "crash 4", "settle", "heal");
+        for (int i = 0; i < 20 && !cluster.statusOf(5).contains("CANDIDATE"); i++) {
+            cluster.run("tick 5");
         }
-        assertThat(status(5)).contains("CANDIDATE", "last=3 commit=2");
+        assertThat(cluster.statusOf(5)).contains("CANDIDATE", "last=3 commit=2");
 
-        run("settle");
+        cluster.run("settle");
 
-        assertThat(status(5)).contains("FOLLOWER", "last=3 commit=3");
-    }
-
-    private void run(String... commands) {
-        Stream.of(commands).forEach(cluster::run);
-    }
-
-    private String status(int member) {
-        return cluster.run("status").lines().toList().get(member - 1);
+        assertThat(cluster.statusOf(5)).contains("FOLLOWER", "last=3 commit=3");
     }
 }

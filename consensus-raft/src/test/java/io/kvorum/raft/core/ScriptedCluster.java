@@ -35,6 +35,15 @@ final class ScriptedCluster {
     private final StringBuilder out = new StringBuilder();
     private boolean preVote = true;
 
+    void runAll(String... lines) {
+        Arrays.stream(lines).forEach(this::run);
+    }
+
+    /** The member's line in the output of {@code status}, if the members are numbered from 1. */
+    String statusOf(int member) {
+        return run("status").lines().toList().get(member - 1);
+    }
+
     /** Runs one line of a script; what it gives, line by line. */
     String run(String line) {
         out.setLength(0);

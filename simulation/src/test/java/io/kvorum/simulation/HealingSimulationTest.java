@@ -75,6 +75,9 @@ class HealingSimulationTest {
                     .isEmpty();
             coverage.addAll(result.coverage());
             missing.removeIf(event -> coverage.of(event) > 0);
+            if (runs == SEEDS) {
+                assertThat(coverage.of("runs without a verdict")).isLessThanOrEqualTo(SEEDS / 20);
+            }
         }
         assertThat(missing).as("not reached, with%n%s", coverage.toText()).isEmpty();
         assertThat(coverage.of("runs without a verdict")).isLessThanOrEqualTo(runs / 20);

@@ -57,7 +57,7 @@ final class ArchiveSimulationTest {
     @Test
     void everyRestoreHasTheStateThatTheClusterHad() {
         // Only about one run in ten begins a new timeline, so some base seeds need more runs.
-        for (long seed = BASE_SEED; seed < BASE_SEED + (reached.containsAll(REQUIRED) ? SEEDS : 10 * SEEDS); seed++) {
+        for (long seed = BASE_SEED; seed < BASE_SEED + (hasReachedAll() ? SEEDS : 10 * SEEDS); seed++) {
             try {
                 run(seed);
             } catch (IOException | AssertionError failure) {
@@ -66,6 +66,10 @@ final class ArchiveSimulationTest {
         }
         assertThat(injected).containsExactly(UnreliableStore.Fault.values());
         assertThat(reached).containsAll(REQUIRED);
+    }
+
+    private boolean hasReachedAll() {
+        return reached.containsAll(REQUIRED) && injected.size() == UnreliableStore.Fault.values().length;
     }
 
     private void run(long seed) throws IOException {

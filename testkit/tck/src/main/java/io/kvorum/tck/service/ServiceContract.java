@@ -64,6 +64,10 @@ public abstract class ServiceContract {
         }
     }
 
+    private void skipIfASampleFails() {
+        sampleRequests().forEach(this::innerCallsOf);
+    }
+
     private ServiceUnderTest failing(Predicate<InnerCalls.Call> which, ErrorCode error) {
         ServiceUnderTest service = create();
         service.inner().failWith(call -> which.test(call) ? Optional.of(error.exception()) : Optional.empty());
@@ -145,7 +149,7 @@ public abstract class ServiceContract {
 
     @Test
     void required_svc5_closeMayBeRepeatedDuringCalls() {
-        sampleRequests().forEach(this::innerCallsOf);
+        skipIfASampleFails();
         try (ServiceUnderTest service = create()) {
             sampleRequests().forEach((method, request) -> service.start(method, request, ALICE, BOB));
             assertThatCode(service.service()::close).doesNotThrowAnyException();

@@ -122,7 +122,8 @@ final class ServerProjectIT {
 
     @Test
     void itIsPreparedAcceptsOutsideTokensLimitsWritesAndIsRestored() throws IOException {
-        shell().succeed(NAME + "/bin/kvorum prepare");
+        // It takes a minute of CPU time, and other test classes run beside this one.
+        shell().timeoutSeconds(300).succeed(NAME + "/bin/kvorum prepare");
         // Otherwise the first commands would leave these running in the background.
         shell().succeed("kvorumctl prepare");
         shell().succeed("kvorumutl prepare");

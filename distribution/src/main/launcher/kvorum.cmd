@@ -10,6 +10,37 @@ echo kvorum: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
 set "_kv_java=java"
 :run
 
+rem The user's options lose their quotes here, so that they can be quoted as a whole.
+set "_kv_given=-"
+if defined JAVA_TOOL_OPTIONS set "_kv_given=%_kv_given% %JAVA_TOOL_OPTIONS:"=%"
+if defined JDK_JAVA_OPTIONS set "_kv_given=%_kv_given% %JDK_JAVA_OPTIONS:"=%"
+set "_kv_rest=%_kv_given%"
+if defined _JAVA_OPTIONS set "_kv_given=%_kv_given% %_JAVA_OPTIONS:"=%"
+if defined KVORUM_JAVA_OPTS set "_kv_given=%_kv_given% %KVORUM_JAVA_OPTS:"=%"
+
+rem The JVM does not start if two collectors are selected.
+set "_kv_collector="
+if not "%_kv_given:+UseG1GC=%"=="%_kv_given%" set "_kv_collector=-XX:-UseSerialGC"
+if not "%_kv_given:+UseParallelGC=%"=="%_kv_given%" set "_kv_collector=-XX:-UseSerialGC"
+if not "%_kv_given:+UseZGC=%"=="%_kv_given%" set "_kv_collector=-XX:-UseSerialGC"
+if not "%_kv_given:+UseShenandoahGC=%"=="%_kv_given%" set "_kv_collector=-XX:-UseSerialGC"
+
+rem The JVM reads the first two variables before its command line, so their heap sizes are repeated after the file's options.
+set "_kv_heap="
+:option
+set "_kv_given=%_kv_rest%"
+set "_kv_rest="
+for /f "tokens=1,*" %%a in ("%_kv_given%") do (
+  set "_kv_option=%%a"
+  set "_kv_rest=%%b"
+)
+if "%_kv_option:~0,3%"=="-Xm" set "_kv_heap=%_kv_heap% %_kv_option%"
+if "%_kv_option:~0,7%"=="-XX:Max" set "_kv_heap=%_kv_heap% %_kv_option%"
+if "%_kv_option:~0,15%"=="-XX:InitialHeap" set "_kv_heap=%_kv_heap% %_kv_option%"
+rem -Xms0 cancels the file's initial size, which would take precedence over a percentage.
+if "%_kv_option:~0,14%"=="-XX:InitialRAM" set "_kv_heap=-Xms0 %_kv_heap%"
+if defined _kv_rest goto option
+
 "%_kv_java%" -Dsun.net.inetaddr.ttl=1 "@%_kv_home%\conf\jvm.options" "-Dkvorum.home=%_kv_home%" ^
-  %KVORUM_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.server.Main %*
+  %_kv_collector% %_kv_heap% %KVORUM_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.server.Main %*
 exit /b %ERRORLEVEL%

@@ -10,8 +10,22 @@ echo kvorumctl: JAVA_HOME has no bin\java.exe; using the java on the PATH 1>&2
 set "_kv_java=java"
 :run
 
+rem The user's options lose their quotes here, so that they can be quoted as a whole.
+set "_kv_given=-"
+if defined JAVA_TOOL_OPTIONS set "_kv_given=%_kv_given% %JAVA_TOOL_OPTIONS:"=%"
+if defined JDK_JAVA_OPTIONS set "_kv_given=%_kv_given% %JDK_JAVA_OPTIONS:"=%"
+if defined _JAVA_OPTIONS set "_kv_given=%_kv_given% %_JAVA_OPTIONS:"=%"
+if defined KVORUMCTL_JAVA_OPTS set "_kv_given=%_kv_given% %KVORUMCTL_JAVA_OPTS:"=%"
+
+rem The JVM does not start if two collectors are selected.
+set "_kv_collector=-XX:+UseSerialGC"
+if not "%_kv_given:+UseG1GC=%"=="%_kv_given%" set "_kv_collector="
+if not "%_kv_given:+UseParallelGC=%"=="%_kv_given%" set "_kv_collector="
+if not "%_kv_given:+UseZGC=%"=="%_kv_given%" set "_kv_collector="
+if not "%_kv_given:+UseShenandoahGC=%"=="%_kv_given%" set "_kv_collector="
+
 rem Java converts its arguments to the system's code page. With this copy, the program notices if characters were lost.
 set _kv_arguments=%*
-"%_kv_java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djdk.console=java.base ^
+"%_kv_java%" -XX:TieredStopAtLevel=1 %_kv_collector% -XX:-UsePerfData -Djdk.console=java.base ^
   %KVORUMCTL_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.ctl.Main kvorumctl %*
 exit /b %ERRORLEVEL%

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -108,6 +109,24 @@ final class LauncherScenarios {
             launcher.environment().put("PATH", launcher.environment().remove("JAVA_HOME") + "\\bin");
             assertThat(run(program.equals("kvorum") ? 2 : 1, launcher)).contains("no-such-flag");
         }
+    }
+
+    @Test
+    void theUsersCollectorAndHeapSizeWin() throws Exception {
+        String options = "-Dtext=\"a (b) & c\" -XX:+UseG1GC -Xms64m -XX:MaxRAMPercentage=10";
+        for (String program : List.of("kvorum", "kvorumctl", "kvorumutl")) {
+            assertThat(jvmFlags(program, "")).contains("-XX:+UseSerialGC");
+            assertThat(jvmFlags(program, options))
+                    .contains("-XX:+UseG1GC", "InitialHeapSize=67108864", "MaxRAMPercentage=10.0");
+        }
+    }
+
+    private String jvmFlags(String program, String options) throws IOException, InterruptedException {
+        ProcessBuilder launcher = launcher(program);
+        launcher.environment().put("JAVA_TOOL_OPTIONS", options);
+        launcher.environment()
+                .put(program.toUpperCase(Locale.ROOT) + "_JAVA_OPTS", "-XX:+PrintCommandLineFlags -version");
+        return run(0, launcher).replaceAll("Picked up .*", "");
     }
 
     /** The arguments come from variables, because this JVM would convert them too. */

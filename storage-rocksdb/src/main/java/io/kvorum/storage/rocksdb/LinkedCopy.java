@@ -10,6 +10,7 @@ import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +55,7 @@ final class LinkedCopy extends StorageDecorator {
         if (!Volume.local().exists(from)) {
             return;
         }
-        try (Stream<Path> all = Files.walk(from)) {
+        try (Stream<Path> all = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : all.skip(1).toList()) {
                 Path target = to.resolve(from.relativize(file).toString());
                 if (file.getFileName().toString().endsWith(SST_SUFFIX)) {

@@ -213,19 +213,21 @@ final class RocksDbStorageTest {
         }
     }
 
-    @Test
-    void lookingAtRowsChangesNoFile() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"store", "link"})
+    void lookingAtRowsChangesNoFile(String directory) throws IOException {
         try (StorageBackend storage = open()) {
             SampleStorage.write(storage, 0, 500);
             SampleStorage.name(storage, "theirs");
             SampleStorage.flush(storage);
         }
+        Files.createSymbolicLink(home.resolve("link"), home.resolve("store"));
         Map<String, String> before = files(home.resolve("store"));
         try (StorageBackend view = new RocksDbStorageFactory()
                 .view(
                         SampleStorage.config(),
                         SampleStorage.context(
-                                runtime, home.resolve("store"), List.of(SampleStorage.ROWS, SampleStorage.FACTS)))
+                                runtime, home.resolve(directory), List.of(SampleStorage.ROWS, SampleStorage.FACTS)))
                 .orElseThrow()) {
             assertThat(view.get(SampleStorage.FACTS, SampleStorage.NAME)).isEqualTo(Bytes.utf8("theirs"));
             SampleStorage.name(view, "mine");

@@ -1,9 +1,12 @@
 package io.kvorum.server.member;
 
+import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
+
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.Volumes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -18,18 +21,18 @@ record CopiedDirectory(Path path) implements AutoCloseable {
         } catch (IOException failure) {
             throw failed(directory, failure);
         }
-        try (Stream<Path> all = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
+        try (Stream<Path> all = Files.notExists(directory) ? Stream.empty() : Files.walk(directory, FOLLOW_LINKS)) {
             for (Path each : all.skip(1).toList()) {
                 Files.copy(each, copy.path.resolve(directory.relativize(each).toString()));
             }
             return copy;
-        } catch (IOException failure) {
+        } catch (IOException | UncheckedIOException failure) {
             copy.close();
             throw failed(directory, failure);
         }
     }
 
-    private static ComponentException failed(Path directory, IOException failure) {
+    private static ComponentException failed(Path directory, Exception failure) {
         return new ComponentException(
                 "cannot copy " + directory + " to the temporary directory, which is required to inspect it: " + failure,
                 failure);

@@ -99,7 +99,7 @@ public final class SelfSignedCertificate {
     }
 
     private static boolean isPem(Path file) throws IOException {
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             return false;
         }
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);

@@ -1,6 +1,7 @@
 package io.kvorum.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.formats.CertificateNames;
 import java.nio.file.Files;
@@ -45,5 +46,15 @@ class SelfSignedCertificateTest {
         byte[] before = Files.readAllBytes(files.certificate().path());
         SelfSignedCertificate.in(directory, "auto-tls", List.of("other"), 1);
         assertThat(Files.readAllBytes(files.certificate().path())).isEqualTo(before);
+    }
+
+    @Test
+    void anInaccessibleCertificateIsNotReplaced(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("cert.pem");
+        Files.createSymbolicLink(file, file);
+
+        assertThatThrownBy(() -> SelfSignedCertificate.in(directory, "auto-tls", List.of("localhost"), 1))
+                .hasMessageContaining(file.toString());
+        assertThat(directory.resolve("key.pem")).doesNotExist();
     }
 }

@@ -111,4 +111,14 @@ final class BuildDefaultsTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("\"many\" for max-txn-ops in " + home.resolve("conf/defaults.yml"));
     }
+
+    @Test
+    void anInaccessibleFileIsAnError() throws IOException {
+        Path file = Files.createDirectory(home.resolve("conf")).resolve("defaults.yml");
+        Files.createSymbolicLink(file, file);
+
+        assertThatThrownBy(() -> read(BuildDefaults.of(Optional.of(home)), Map.of()))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(file.toString());
+    }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.archive.format.RestoreReceipt;
 import io.kvorum.archive.store.ObjectStores;
@@ -27,5 +28,13 @@ final class RestoreReceiptTest {
         assertThat(ObjectStores.canonical("S3://bucket/a/?region=x"))
                 .isEqualTo(ObjectStores.canonical("s3://bucket/a"));
         assertThat(ObjectStores.canonical("s3://bucket/a")).isNotEqualTo(ObjectStores.canonical("s3://bucket/b"));
+    }
+
+    @Test
+    void anInaccessibleReceiptIsAnError(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve(RestoreReceipt.FILE);
+        Files.createSymbolicLink(file, file);
+
+        assertThatThrownBy(() -> RestoreReceipt.read(directory)).isInstanceOf(IOException.class);
     }
 }

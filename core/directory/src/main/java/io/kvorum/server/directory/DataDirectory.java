@@ -19,6 +19,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -393,18 +394,26 @@ public final class DataDirectory implements AutoCloseable {
                 () -> delete(places.walLocation()));
     }
 
-    /** @throws ComponentException if the member last served with another {@code --wal-dir}, which still has files */
+    /** @throws ComponentException if the member last served with another {@code --wal-dir}, which still has files or cannot be read */
     public void requireNoLogElsewhere() {
-        // Unlike Path, File accepts the text of a damaged record.
-        File last = new File(textOf(places.walLocation()).orElse(""));
+        Path last;
         try {
-            if (last.isAbsolute() && last.isDirectory() && places.holdsFiles(last.toPath()) && !isWal(last.toPath())) {
+            last = Path.of(textOf(places.walLocation()).orElse(""));
+        } catch (InvalidPathException damagedRecord) {
+            return;
+        }
+        String otherwise = ", or delete " + places.walLocation() + " if that log is obsolete";
+        try {
+            if (last.isAbsolute() && volume.isDirectory(last) && places.holdsFiles(last) && !isWal(last)) {
                 throw new ComponentException("this member's write-ahead log is in " + last + ", not in "
-                        + placeOf("wal") + "; start with --wal-dir=" + last + ", or delete " + places.walLocation()
-                        + " if that log is obsolete");
+                        + placeOf("wal") + "; start with --wal-dir=" + last + otherwise);
             }
+        } catch (UncheckedIOException failure) {
+            throw new ComponentException(
+                    failure.getMessage() + "; this member's write-ahead log was there, so restore access" + otherwise,
+                    failure);
         } catch (IOException failure) {
-            throw inaccessible(last.toPath(), failure);
+            throw inaccessible(last, failure);
         }
     }
 

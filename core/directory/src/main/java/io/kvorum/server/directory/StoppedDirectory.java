@@ -1,6 +1,7 @@
 package io.kvorum.server.directory;
 
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ public final class StoppedDirectory implements AutoCloseable {
 
     private static StoppedDirectory find(Path directory, Optional<Path> walDirectory, boolean writes)
             throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!Volume.local().isDirectory(directory)) {
             throw new ComponentException(
                     Files.exists(directory)
                             ? directory + " is not a directory"

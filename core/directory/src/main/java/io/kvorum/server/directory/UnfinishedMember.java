@@ -45,7 +45,7 @@ public final class UnfinishedMember implements AutoCloseable {
                                 MemberPlaces.in(directory).member(),
                                 directory.resolve(MemberPlaces.IDENTITY)),
                         walDirectory.stream())
-                .filter(path -> !Files.exists(path))
+                .filter(Files::notExists)
                 .forEach(absentBefore::add);
         // A directory that has files may belong to a running member, so even its new files are left alone.
         Stream.concat(Stream.of(MemberPlaces.in(directory).member()), walDirectory.stream())
@@ -93,7 +93,9 @@ public final class UnfinishedMember implements AutoCloseable {
     /** The entries of a directory, except the volume's own files. */
     private static List<Path> entriesOf(Path directory) {
         try {
-            return Files.isDirectory(directory) ? MemberPlaces.in(directory).entriesOf(directory) : List.of();
+            return Volume.local().isDirectory(directory)
+                    ? MemberPlaces.in(directory).entriesOf(directory)
+                    : List.of();
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot list the files in " + directory, failure);
         }

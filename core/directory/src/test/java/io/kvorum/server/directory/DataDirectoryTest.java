@@ -290,4 +290,24 @@ final class DataDirectoryTest {
             assertThat(other).isEmptyDirectory();
         }
     }
+
+    @Test
+    void aFormerLogThatIsInaccessibleDoesNotCountAsLost() throws IOException {
+        Path mount = parent.resolve("mount");
+        Files.createDirectories(mount.resolve("log"));
+        try (DataDirectory data = DataDirectory.open(parent.resolve("data"), Optional.of(mount.resolve("log")))) {
+            data.write(IDENTITY);
+            data.noteWalDirectory();
+        }
+        Files.move(mount, parent.resolve("elsewhere"));
+        try (DataDirectory data = open()) {
+            assertThatCode(data::requireNoLogElsewhere).doesNotThrowAnyException();
+
+            Files.createSymbolicLink(mount, mount);
+
+            assertThatThrownBy(data::requireNoLogElsewhere)
+                    .isInstanceOf(ComponentException.class)
+                    .hasMessageContainingAll("cannot access " + mount.resolve("log"), "if that log is obsolete");
+        }
+    }
 }

@@ -80,4 +80,18 @@ final class UnfinishedMemberTest {
             Await.until(member::isUnwanted, 60, "the signal arrives");
         }
     }
+
+    /** A loop of links stands in for a temporary error such as ESTALE. */
+    @Test
+    void aDirectoryThatWasInaccessibleAtFirstIsNotDeleted() throws IOException {
+        write(home.resolve("volume/log/segment"));
+        Path mount = Files.createSymbolicLink(home.resolve("mount"), home.resolve("mount"));
+        UnfinishedMember member = new UnfinishedMember(home.resolve("data"), Optional.of(mount.resolve("log")));
+        Files.delete(mount);
+        Files.createSymbolicLink(mount, home.resolve("volume"));
+
+        member.close();
+
+        assertThat(home.resolve("volume/log/segment")).exists();
+    }
 }

@@ -49,7 +49,7 @@ public final class BuildDefaults {
 
     static BuildDefaults of(Optional<Path> home) {
         return new BuildDefaults(
-                home.map(directory -> directory.resolve("conf/defaults.yml")).filter(Files::exists),
+                home.map(directory -> directory.resolve("conf/defaults.yml")).filter(file -> !Files.notExists(file)),
                 (name, catalog) -> true);
     }
 

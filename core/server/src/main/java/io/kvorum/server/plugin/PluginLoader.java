@@ -89,7 +89,7 @@ public final class PluginLoader {
     }
 
     private static List<Path> entries(Path folder) {
-        if (!Files.isDirectory(folder)) {
+        if (Files.notExists(folder)) {
             throw new ComponentException("the plug-in directory " + folder + " (--plugin-dir) does not exist");
         }
         return list(folder).stream()

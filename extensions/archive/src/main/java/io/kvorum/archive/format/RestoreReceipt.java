@@ -30,7 +30,7 @@ public record RestoreReceipt(String timelineId, String locationHash) {
     /** Empty if the file is missing or unusable. */
     public static Optional<RestoreReceipt> read(Path dataDirectory) throws IOException {
         Path file = dataDirectory.resolve(FILE);
-        if (!Files.isRegularFile(file)) {
+        if (Files.notExists(file) || Files.isDirectory(file)) {
             return Optional.empty();
         }
         Matcher line = LINE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));

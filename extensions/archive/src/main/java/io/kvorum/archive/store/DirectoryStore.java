@@ -68,8 +68,12 @@ final class DirectoryStore implements ObjectStore {
     }
 
     private static void requireExists(Optional<Path> anchor) throws IOException {
-        if (anchor.isPresent() && !Files.exists(anchor.get())) {
-            throw new IOException(anchor.get() + " has disappeared; check that the archive is mounted");
+        try {
+            if (anchor.isPresent()) {
+                Files.readAttributes(anchor.get(), BasicFileAttributes.class);
+            }
+        } catch (NoSuchFileException missing) {
+            throw new IOException(missing.getFile() + " has disappeared; check that the archive is mounted");
         }
     }
 

@@ -78,7 +78,7 @@ public record Connection(
 
         private static Path existing(Path directory, String name) {
             Path file = Invocation.file(directory, name);
-            if (!Files.exists(file)) {
+            if (Files.notExists(file)) {
                 throw new IllegalArgumentException("open " + name + ": no such file or directory");
             }
             return file;

@@ -98,7 +98,7 @@ final class ArchiveRestore {
                     throw Failure.badArguments("--" + flag + " applies to a data directory, not to --" + SNAPSHOT_FILE);
                 });
         Path file = invocation.file(line.text(SNAPSHOT_FILE)).toAbsolutePath();
-        if (Files.exists(file)) {
+        if (Volume.local().exists(file)) {
             throw new ComponentException(file + " already exists; choose a new file");
         }
         RestorePoint point = RestorePoint.of(archive, false);

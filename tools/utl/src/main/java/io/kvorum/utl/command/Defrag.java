@@ -13,6 +13,7 @@ import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.utl.source.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ public final class Defrag {
         Work.requireFlags(line, invocation, DIRECTORY);
         String name = line.text(DIRECTORY);
         Path directory = Sources.directoryOf(invocation.file(name));
-        if (!Files.exists(directory) && invocation.isExact()) {
+        if (!Volume.local().exists(directory) && invocation.isExact()) {
             throw new Failure(
                     Failure.ERROR,
                     "Failed to defragment etcd data[" + name + "] (stat " + name

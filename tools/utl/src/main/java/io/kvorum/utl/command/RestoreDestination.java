@@ -4,6 +4,7 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +52,10 @@ public record RestoreDestination(String directory, List<String> settings) {
     }
 
     private static void requireNew(String directory, String log, Invocation invocation) {
-        if (Files.exists(invocation.file(directory)) && !isEmpty(invocation.file(directory))) {
+        if (Volume.local().exists(invocation.file(directory)) && !isEmpty(invocation.file(directory))) {
             throw new Failure(Failure.ERROR, "data-dir \"" + directory + "\" not empty or could not be read");
         }
-        if (!log.isEmpty() && Files.exists(invocation.file(log))) {
+        if (!log.isEmpty() && Volume.local().exists(invocation.file(log))) {
             throw new Failure(Failure.ERROR, "wal-dir \"" + log + "\" exists");
         }
     }

@@ -11,11 +11,11 @@ import io.kvorum.server.offline.EndedEarlyException;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalFailedException;
 import io.kvorum.state.backup.InvalidStateException;
 import io.kvorum.state.etcdfile.InvalidImageException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
@@ -90,7 +90,7 @@ public final class Work implements Action {
 
     /** Fails with the error message of etcd's tools if the file does not exist (T377). */
     public static void requireFile(String name, String call, Invocation invocation) {
-        if (!Files.exists(invocation.file(name))) {
+        if (!Volume.local().exists(invocation.file(name))) {
             throw new Failure(Failure.ERROR, call + " " + name + ": no such file or directory");
         }
     }

@@ -4,6 +4,7 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ public record NewMember(Path directory, List<String> settings, boolean isNewClus
         if (Files.isRegularFile(directory)) {
             throw new ComponentException(directory + " is a file; choose a new directory");
         }
-        if (Files.exists(directory) && !isEmpty(directory)) {
+        if (Volume.local().exists(directory) && !isEmpty(directory)) {
             throw new ComponentException(directory + " is not empty; choose a new directory");
         }
         List<String> settings = new ArrayList<>();

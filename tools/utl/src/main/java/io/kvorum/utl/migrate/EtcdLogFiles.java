@@ -2,6 +2,7 @@ package io.kvorum.utl.migrate;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class EtcdLogFiles {
 
     /** The log files in a directory, oldest first. */
     static List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!Volume.local().isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(directory)) {

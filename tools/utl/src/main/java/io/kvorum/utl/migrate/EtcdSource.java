@@ -10,6 +10,7 @@ import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.state.Applied;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.backup.RestoredState;
@@ -46,7 +47,11 @@ final class EtcdSource implements AutoCloseable {
     /** Whether etcd has written to a data directory. */
     static boolean isIn(Path directory, Path log) throws IOException {
         return !EtcdLogFiles.list(log).isEmpty()
-                || Files.isRegularFile(database(directory)) && Files.size(database(directory)) >= DATABASE_BYTES_MIN;
+                || isFile(database(directory)) && Files.size(database(directory)) >= DATABASE_BYTES_MIN;
+    }
+
+    private static boolean isFile(Path path) {
+        return Volume.local().exists(path) && !Volume.local().isDirectory(path);
     }
 
     static Path database(Path directory) {
@@ -60,7 +65,7 @@ final class EtcdSource implements AutoCloseable {
     /** @param lock must be held until this is closed */
     EtcdSource(Path directory, EtcdDirectoryLock lock) throws IOException {
         database = database(directory);
-        if (!Files.isRegularFile(database)) {
+        if (!isFile(database)) {
             throw new ComponentException(database + " does not exist, so this is not a data directory of etcd 3");
         }
         databaseModified = Files.getLastModifiedTime(database);

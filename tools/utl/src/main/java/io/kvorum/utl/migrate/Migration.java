@@ -24,7 +24,6 @@ import io.kvorum.utl.member.SoleMember;
 import io.kvorum.utl.source.Source;
 import io.kvorum.utl.source.Sources;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +56,7 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog) {
 
     /** Whether the data are etcd's. */
     public boolean isFromEtcd() throws IOException {
-        return !Files.exists(place.directory().resolve("member").resolve("kvorum.identity"))
+        return !Volume.local().exists(place.directory().resolve("member").resolve("kvorum.identity"))
                 && EtcdSource.isIn(place.directory(), logDirectory());
     }
 

@@ -8,9 +8,9 @@ import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.utl.command.Work;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -44,7 +44,7 @@ final class StorageVersion {
         int minor = minor(target);
         String name = line.text(DIRECTORY);
         Path directory = invocation.file(name);
-        if (!Files.exists(directory.resolve("member"))) {
+        if (!Volume.local().exists(directory.resolve("member"))) {
             throw new Failure(Failure.ERROR, "stat " + name + "/member/snap/db: no such file or directory");
         }
         if (minor > NEWEST) {

@@ -5,6 +5,7 @@ import io.kvorum.server.offline.MemberFiles.Access;
 import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.SnapshotFile;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ public final class Sources {
     }
 
     private static boolean isMember(Path directory) {
-        return Files.exists(directory.resolve(IDENTITY))
-                || Files.exists(directory.resolve("member").resolve(IDENTITY));
+        return Volume.local().exists(directory.resolve(IDENTITY))
+                || Volume.local().exists(directory.resolve("member").resolve(IDENTITY));
     }
 }

@@ -313,6 +313,17 @@
               <artifact>com.google.protobuf:protobuf-bom:4.35.0:pom</artifact>
             </configuration>
           </execution>
+          <!-- Generated projects use the versions of Caffeine's dependencies that it declares, which this build overrides -->
+          <execution>
+            <id>caffeine-dependencies</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>get</goal>
+            </goals>
+            <configuration>
+              <artifact>com.github.ben-manes.caffeine:caffeine:${caffeine.version}</artifact>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -44,7 +44,7 @@ public final class RemotePeer {
     private volatile boolean everConnected;
 
     /** Confined to the event loop of the urgent links. */
-    private boolean loggedAsReversed;
+    private final ReverseWarning reverseWarning = new ReverseWarning();
 
     RemotePeer(
             MemberId id, List<PeerAddress> addresses, PeerEnvironment environment, Predicate<MemberId> goneReporter) {
@@ -157,17 +157,15 @@ public final class RemotePeer {
         return urgent.reverse().responds();
     }
 
-    /** Warns once each time that the reverse link has taken over. On the event loop of the urgent links. */
+    /** Warns if the reverse link stays in use. Called at each ping, on the event loop of the urgent links. */
     void logRoute() {
-        boolean reversed = urgent.isReversed();
-        if (reversed && !loggedAsReversed) {
+        if (reverseWarning.isDueAfterPing(urgent.isReversed())) {
             LOG.warn(
                     "cannot connect to member {}, so the connections that it has opened are used in both directions;"
                             + " check its peer URLs {}, DNS and the firewall",
                     id,
                     addresses.stream().map(PeerAddress::url).toList());
         }
-        loggedAsReversed = reversed;
     }
 
     void connected() {

@@ -6,6 +6,7 @@ import io.kvorum.spi.config.ConfigKey;
 import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalOpener;
+import io.kvorum.wal.chronicle.file.FileSystemKind;
 import io.kvorum.wal.chronicle.file.Writing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ final class ChronicleWalFactory extends SegmentedLogFactory {
     static final ConfigKey<Boolean> ALWAYS_MAP = ConfigKey.bool(
             "always-map",
             false,
-            "Uses Chronicle Queue on any file system, not only on ext2, ext3, ext4 and tmpfs."
+            "Uses Chronicle Queue on any file system, not only on ext2, ext3, ext4, XFS, overlayfs and tmpfs."
                     + " A full disk can then stop the member.");
 
     private static final Logger LOG = LoggerFactory.getLogger(ChronicleWalFactory.class);
@@ -71,8 +72,8 @@ final class ChronicleWalFactory extends SegmentedLogFactory {
             reason = "its volume cannot be memory-mapped";
         } else if (files.overwritesInPlace(directory)) {
             return Writing.MAPPED;
-        } else if (config.get(ALWAYS_MAP)) {
-            return Writing.MAPPED_AND_VERIFIED;
+        } else if (config.get(ALWAYS_MAP) || FileSystemKind.isGuardable(directory)) {
+            return Writing.GUARDED;
         } else {
             reason = "on this file system, a full disk could make a memory-mapped write stop the member;"
                     + " set --wal-chronicle-always-map to accept that";

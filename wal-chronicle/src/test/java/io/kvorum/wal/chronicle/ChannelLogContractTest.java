@@ -8,7 +8,7 @@ import java.nio.file.Path;
 final class ChannelLogContractTest extends ChronicleLogContractTest {
     @Override
     protected WalFactory factory() {
-        return LogKind.CHRONICLE.factory(volume -> new VolumeDecorator(volume) {
+        return LogKind.FILE.factory(volume -> new VolumeDecorator(volume) {
             @Override
             public boolean overwritesInPlace(Path directory) {
                 return false;

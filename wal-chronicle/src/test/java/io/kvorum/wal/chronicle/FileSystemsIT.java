@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalFullException;
 import io.kvorum.spi.wal.WriteAheadLog;
+import io.kvorum.tck.FaultyVolume;
+import io.kvorum.wal.chronicle.file.SegmentLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -31,6 +34,9 @@ final class FileSystemsIT {
         "ext4,'',FILE",
         "xfs,'',CHRONICLE",
         "xfs,'',FILE",
+        "overlay-on-ext4,'',CHRONICLE",
+        "overlay-on-xfs,'',CHRONICLE",
+        "overlay-on-btrfs,'',CHRONICLE",
         "btrfs,'',CHRONICLE",
         "btrfs,',compress-force=zstd',CHRONICLE",
         "btrfs,',datacow,autodefrag',FILE"
@@ -39,6 +45,20 @@ final class FileSystemsIT {
             throws Exception {
         try (LoopDisk disk = LoopDisk.mount(temporary, fileSystem, options)) {
             fillUseAndHeal(disk, disk.root().resolve("wal"), kind, () -> true);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ext4,true", "xfs,true", "overlay-on-ext4,true", "overlay-on-xfs,true", "btrfs,false"})
+    void chronicleWritesByDefaultWhereThatIsSafe(String fileSystem, boolean mapped) throws Exception {
+        try (LoopDisk disk = LoopDisk.mount(temporary, fileSystem, "");
+                TestLog log = TestLog.open(disk.root().resolve("wal"))) {
+            log.append("first").sync();
+            assertThat(SegmentLayout.directory(disk.root().resolve("wal"), 1)
+                            .resolve(SegmentLayout.CHRONICLE_TABLE)
+                            .toFile()
+                            .exists())
+                    .isEqualTo(mapped);
         }
     }
 
@@ -57,17 +77,46 @@ final class FileSystemsIT {
     }
 
     /** A copy that shares its blocks does the same on a file system that writes in place otherwise. */
-    @Test
-    void wal8_aCopyThatSharesBlocksDoesNoHarm() throws Exception {
-        try (LoopDisk disk = LoopDisk.mount(temporary, "xfs", "")) {
-            Path log = disk.root().resolve("wal");
-            String copy = disk.root().resolve("copy").toString();
-            fillUseAndHeal(
-                    disk,
-                    log,
-                    LogKind.CHRONICLE,
-                    () -> LoopDisk.run("cp", "-r", "--reflink=always", log.toString(), copy));
+    @ParameterizedTest
+    @ValueSource(strings = {"xfs", "overlay-on-xfs"})
+    void wal8_aCopyThatSharesBlocksDoesNoHarm(String fileSystem) throws Exception {
+        try (LoopDisk disk = LoopDisk.mount(temporary, fileSystem, "")) {
+            fillUseAndHeal(disk, disk.root().resolve("wal"), LogKind.CHRONICLE, () -> reflinkLog(disk));
         }
+    }
+
+    /**
+     * Each of the two guards must suffice where the other is blind: the check of the free space between two syncs, and the system calls
+     * when the free space does not show the shortage, as with a user's quota.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void wal8_aMappedWriteNeverMeetsSharedBlocksOnAFullDisk(boolean shortageIsHidden) throws Exception {
+        try (LoopDisk disk = LoopDisk.mount(temporary, "xfs", "")) {
+            Path directory = disk.root().resolve("wal");
+            long last;
+            // FaultyVolume reports unlimited free space.
+            try (TestLog log = TestLog.open(directory, shortageIsHidden ? new FaultyVolume() : Volume.local())) {
+                log.append("x".repeat(20_000)).sync().append("second");
+                if (shortageIsHidden) {
+                    log.sync();
+                }
+                assertThat(reflinkLog(disk)).isTrue();
+                disk.fill();
+                last = appendUntilFull(log.log());
+                disk.makeRoom();
+                log.append("after").sync();
+            }
+            try (TestLog log = TestLog.open(directory)) {
+                assertThat(log.replayed()).hasSize((int) last + 1).endsWith("after");
+            }
+        }
+    }
+
+    /** Only the first segment, because the log creates and deletes files in the next one at any time. */
+    private static boolean reflinkLog(LoopDisk disk) throws IOException {
+        Path segment = SegmentLayout.directory(disk.root().resolve("wal"), 1);
+        return LoopDisk.run("cp", "-r", "--reflink=always", segment.toString(), disk.root() + "/copy");
     }
 
     /** English where the machine has no other language. */

@@ -1,9 +1,11 @@
 package io.kvorum.wal.chronicle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeDecorator;
+import io.kvorum.wal.chronicle.file.FileSystemKind;
 import io.kvorum.wal.chronicle.file.SegmentAppender;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import io.kvorum.wal.chronicle.record.RecordEncoder;
@@ -11,7 +13,6 @@ import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -61,7 +62,7 @@ final class FormatTest {
     void chronicleReadsTheSameRecordsAsWe() {
         Path directory = temporary.resolve("wal");
         List<String> written = new ArrayList<>();
-        try (TestLog log = TestLog.open(directory)) {
+        try (TestLog log = TestLog.open(directory, LogKind.CHRONICLE.factory(FormatTest::mappable))) {
             for (int i = 0; i < 2000; i++) {
                 written.add("x".repeat(i % 97) + i);
                 log.append(written.get(i));
@@ -69,9 +70,7 @@ final class FormatTest {
             assertThat(log.read(1)).isEqualTo(written);
         }
         Path segment = new SegmentEditor(directory).segments().get(0);
-        assumeTrue(
-                Files.exists(segment.resolve(SegmentLayout.CHRONICLE_TABLE)),
-                "this file system does not write in place, so that Chronicle has no part in the segment");
+        assertThat(segment.resolve(SegmentLayout.CHRONICLE_TABLE)).exists();
         List<String> tailed = new ArrayList<>();
         try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(segment)
                         .blockSize((int) TestLog.SEGMENT_BYTES)
@@ -88,6 +87,16 @@ final class FormatTest {
             }
         }
         assertThat(tailed.subList(2, tailed.size())).isEqualTo(written);
+    }
+
+    /** Keeps the default write path where that is Chronicle, and selects Chronicle on other file systems, such as btrfs and APFS. */
+    private static Volume mappable(Volume local) {
+        return new VolumeDecorator(local) {
+            @Override
+            public boolean overwritesInPlace(Path directory) {
+                return !FileSystemKind.isGuardable(directory);
+            }
+        };
     }
 
     @Test

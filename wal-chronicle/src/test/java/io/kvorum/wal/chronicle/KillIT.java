@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code kill -9} of a process that appends and syncs, again and again on the same log. The number of rounds comes from
@@ -34,6 +35,15 @@ final class KillIT {
     @Test
     void wal2_eachLogGoesOnWithWhatTheOtherOneLeftWhenItWasKilled() throws Exception {
         run(temporary.resolve("wal"), Integer.getInteger("kvorum.kill.rounds", 5), 2, List.of(LogKind.values()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"xfs", "overlay-on-xfs"})
+    void wal2_whatWasSyncedSurvivesKillsWhereMappedWritesAreGuarded(String fileSystem) throws Exception {
+        try (LoopDisk disk = LoopDisk.mount(temporary, fileSystem, "")) {
+            int rounds = Integer.getInteger("kvorum.kill.rounds", 5);
+            run(disk.root().resolve("wal"), rounds, 3, List.of(LogKind.CHRONICLE));
+        }
     }
 
     /** Arguments: directory, rounds, seed, kinds of logs that take turns. */

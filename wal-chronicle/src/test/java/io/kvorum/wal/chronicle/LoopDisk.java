@@ -10,11 +10,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.StringJoiner;
 
 /** A small file system of a given kind in a file; needs its program and the right to mount it. */
 final class LoopDisk implements AutoCloseable {
     /** The smallest that all kinds accept. */
     private static final long BYTES = 320L << 20;
+
+    private static final String OVERLAY = "overlay-on-";
 
     private final Path root;
     private int ballasts;
@@ -23,8 +27,18 @@ final class LoopDisk implements AutoCloseable {
         this.root = root;
     }
 
-    /** Makes and mounts one below a directory; the calling test is skipped, with the reason, where that cannot be done. */
+    /**
+     * Makes and mounts one below a directory; the calling test is skipped, with the reason, where that cannot be done.
+     *
+     * @param kind a type that {@code mkfs} creates, or such a type after {@code overlay-on-}
+     */
     static LoopDisk mount(Path below, String kind, String options) throws Exception {
+        if (kind.startsWith(OVERLAY)) {
+            // The overlay keeps its upper file system alive after that is unmounted.
+            try (LoopDisk upper = mount(below, kind.substring(OVERLAY.length()), options)) {
+                return upper.overlay(Files.createDirectory(below.resolve(kind)));
+            }
+        }
         Path image = below.resolve(kind + ".image");
         Path root = Files.createDirectory(below.resolve(kind));
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
@@ -35,6 +49,17 @@ final class LoopDisk implements AutoCloseable {
                 run("mount", "-o", "loop" + options, image.toString(), root.toString()),
                 "not permitted to mount " + kind);
         return new LoopDisk(root);
+    }
+
+    private LoopDisk overlay(Path at) throws IOException {
+        StringJoiner layers = new StringJoiner(",");
+        for (String layer : List.of("lowerdir", "upperdir", "workdir")) {
+            layers.add(layer + "=" + Files.createDirectory(root.resolve(layer)));
+        }
+        assumeTrue(
+                run("mount", "-t", "overlay", "-o", layers.toString(), "overlay", at.toString()),
+                "not permitted to mount overlayfs");
+        return new LoopDisk(at);
     }
 
     Path root() {

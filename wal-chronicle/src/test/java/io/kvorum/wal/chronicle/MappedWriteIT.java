@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalFailedException;
 import io.kvorum.spi.wal.WriteAheadLog;
+import io.kvorum.tck.FaultyVolume;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code always-map}, Chronicle writes to XFS, where a reflink copy makes each overwrite need new space. */
+/** A mapped write on XFS fails despite the guards: a reflink copy and an undetected shortage arrive between two syncs. */
 final class MappedWriteIT {
     private static final int RECORDS = 40_000;
 
@@ -58,10 +60,9 @@ final class MappedWriteIT {
     /** Writes records, and one more when its input is closed. Argument: the log's directory. */
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[0]);
-        ChronicleWalFactory factory = new ChronicleWalFactory();
-        Config config = Config.builder(factory.configKeys())
-                .set(ChronicleWalFactory.ALWAYS_MAP, true)
-                .build();
+        // FaultyVolume reports unlimited free space.
+        WalFactory factory = LogKind.CHRONICLE.factory(local -> new FaultyVolume());
+        Config config = Config.builder(factory.configKeys()).build();
         // Its lanes never run, so no background work frees or takes space.
         NodeRuntime runtime = new SimulatedRuntime(new Simulation(1), "writer", directory);
         WriteAheadLog log = factory.create(config, TestLog.context(directory, runtime, 1024))

@@ -98,7 +98,7 @@ final class SpaceTest {
 
             @Override
             public long usableBytes(Path log) {
-                if (Thread.currentThread() == writer && armed.get()) {
+                if (Thread.currentThread() == writer && armed.get() && log.equals(directory)) {
                     looking.countDown();
                     awaitUninterrupted(finished);
                     armed.set(false);

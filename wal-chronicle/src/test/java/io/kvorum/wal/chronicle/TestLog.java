@@ -51,7 +51,7 @@ final class TestLog implements AutoCloseable {
         return open(directory, LogKind.CHRONICLE.factory(ignored -> files));
     }
 
-    private static TestLog open(Path directory, WalFactory factory) {
+    static TestLog open(Path directory, WalFactory factory) {
         return new TestLog(directory, factory, SEGMENT_BYTES, (lsn, type, payload) -> {}, true);
     }
 

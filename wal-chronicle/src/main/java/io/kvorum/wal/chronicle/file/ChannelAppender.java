@@ -57,6 +57,14 @@ final class ChannelAppender implements SegmentAppender {
         this.gathers = gathers;
     }
 
+    /** Continues a file whose last document ends at {@code end}, and writes each document at once. */
+    ChannelAppender(VolumeFile file, long end) {
+        this(file, false);
+        this.end = end;
+        this.next = DocumentFrame.aligned(end);
+        this.written = end;
+    }
+
     @Override
     public synchronized long append(byte[] head, int headOffset, int headLength, Bytes... payload)
             throws VolumeFullException {

@@ -19,8 +19,13 @@ import net.openhft.chronicle.wire.DocumentContext;
 
 /** A queue of one cycle that never rolls, and its appender. Beside {@link CleanerSelfCheck}, the only place that names Chronicle's classes. */
 final class ChronicleAppender implements SegmentAppender {
-    private static final int INDEX_COUNT = 2048;
-    private static final int INDEX_SPACING = 16;
+    private static final int INDEX_COUNT = 8;
+
+    /**
+     * More than the records of the largest segment. The log never reads Chronicle's index, and this way an append changes only the
+     * record's pages and the first page of each file, which {@link GuardedAppender} relies on.
+     */
+    private static final int INDEX_SPACING = 1 << 25;
 
     /** Nobody else ever holds the queue's locks, so waiting for one longer only delays the error. */
     private static final long LOCK_TIMEOUT_MS = 50;
@@ -106,7 +111,7 @@ final class ChronicleAppender implements SegmentAppender {
      * acknowledged the record. So this checks that recovery would get from the previous record to an intact new one.
      */
     private void verify(long previousEnd, long position, Bytes head, Bytes... payload) throws IOException {
-        long start = (previousEnd + 3) & ~3L;
+        long start = DocumentFrame.aligned(previousEnd);
         ByteBuffer stored = ByteBuffer.allocate((int) (end - start)).order(ByteOrder.LITTLE_ENDIAN);
         pages.file().read(stored, start);
         int frame = 0;

@@ -31,6 +31,11 @@ public final class DocumentFrame {
 
     /** Where the word of the next document is, for a document of {@code length} bytes whose word is at {@code position}. */
     public static long next(long position, int length) {
-        return position + LENGTH_BYTES + ((length + 3L) & ~3L);
+        return position + LENGTH_BYTES + aligned(length);
+    }
+
+    /** Rounds a length or position up to the next multiple of four. */
+    static long aligned(long bytes) {
+        return (bytes + 3) & ~3L;
     }
 }

@@ -4,18 +4,29 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tunes the file system of a log. */
+/** Recognizes and tunes the file system of a log. */
 public final class FileSystemKind {
     private static final Logger LOG = LoggerFactory.getLogger(FileSystemKind.class);
 
     private static final String BTRFS = "btrfs";
+    private static final Set<String> GUARDABLE = Set.of("xfs", "overlay");
     private static final int COMMAND_SECONDS_MAX = 5;
 
     private FileSystemKind() {}
+
+    /**
+     * Whether {@link Writing#GUARDED} keeps mapped writes from running out of space here. XFS needs new space only for the first write to
+     * a shared block, and a system call can reserve it. An overlay hides its upper file system, which is usually ext4 or XFS. btrfs, ZFS
+     * and APFS can need new space for every write, whatever was reserved before.
+     */
+    public static boolean isGuardable(Path directory) {
+        return GUARDABLE.contains(of(directory));
+    }
 
     /**
      * On btrfs, disables copy-on-write for new files in a directory, except for blocks that a snapshot shares. A full

@@ -10,8 +10,11 @@ public enum Writing {
     /** By Chronicle, into mapped memory. */
     MAPPED,
 
-    /** Like {@link #MAPPED}, and reads each record back, for file systems on which a mapped write can run out of space. */
-    MAPPED_AND_VERIFIED,
+    /**
+     * For file systems on which a mapped write can run out of space: like {@link #MAPPED} while the disk has room, and like {@link #EACH}
+     * otherwise. Each mapped record is read back.
+     */
+    GUARDED,
 
     /** Through a buffer, so that one system call writes several records that are waiting for a sync. */
     GATHERED,
@@ -24,7 +27,7 @@ public enum Writing {
 
     /** Creates the file of a segment in its directory; may throw anything that Chronicle throws. */
     public SegmentAppender appender(Volume files, Path directory, long segmentBytes) throws IOException {
-        if (this == GATHERED || this == EACH) {
+        if (this == GATHERED || this == EACH || this == GUARDED && !GuardedAppender.hasRoom(files, directory)) {
             return new ChannelAppender(
                     files.open(SegmentLayout.file(directory), Volume.Mode.CREATE_NEW), this == GATHERED);
         }
@@ -36,6 +39,7 @@ public enum Writing {
         } finally {
             files.delete(trial);
         }
-        return new ChronicleAppender(files, directory, segmentBytes, this == MAPPED_AND_VERIFIED);
+        SegmentAppender mapped = new ChronicleAppender(files, directory, segmentBytes, this == GUARDED);
+        return this == GUARDED ? new GuardedAppender(files, directory, mapped) : mapped;
     }
 }

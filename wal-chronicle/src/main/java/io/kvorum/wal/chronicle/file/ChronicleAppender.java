@@ -17,7 +17,7 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.wire.DocumentContext;
 
-/** A queue of one cycle that never rolls, and its appender. Beside {@link CleanerSelfCheck}, the only place that names Chronicle's classes. */
+/** A queue of one cycle that never rolls, and its appender. Beside {@link ChronicleWarnings}, the only place that names Chronicle's classes. */
 final class ChronicleAppender implements SegmentAppender {
     private static final int INDEX_COUNT = 8;
 
@@ -42,7 +42,7 @@ final class ChronicleAppender implements SegmentAppender {
     ChronicleAppender(Volume files, Path directory, long segmentBytes, boolean verifies) {
         this.directory = directory;
         this.verifies = verifies;
-        CleanerSelfCheck.run();
+        ChronicleWarnings.suppress();
         pages = new NextPages(files, SegmentLayout.file(directory), segmentBytes);
         queue = SingleChronicleQueueBuilder.binary(directory)
                 .blockSize(segmentBytes)

@@ -2,7 +2,10 @@ package io.kvorum.wal.chronicle.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.spi.volume.Volume;
+import java.io.IOException;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
@@ -14,9 +17,10 @@ import net.openhft.chronicle.core.cleaner.spi.ByteBufferCleanerService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Chronicle's check of itself, at a moment when another thread allocates direct memory. */
-final class CleanerSelfCheckTest {
+/** Which of Chronicle's warnings reach the log. */
+final class ChronicleWarningsTest {
     private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
 
     @BeforeEach
@@ -37,16 +41,28 @@ final class CleanerSelfCheckTest {
                 .singleElement()
                 .satisfies(alarm -> assertThat(alarm).contains("does not free direct memory"));
         warnings.clear();
-        CleanerSelfCheck.withoutAlarm(CleanerSelfCheckTest::checkWhileAnotherThreadAllocates);
+        ChronicleWarnings.suppress();
+        checkWhileAnotherThreadAllocates();
         assertThat(warnings).isEmpty();
     }
 
     @Test
-    void allOtherWarningsAreHeard() {
-        CleanerSelfCheck.withoutAlarm(() -> Jvm.warn().on(CleanerSelfCheckTest.class, "something else"));
-        assertThat(warnings).containsExactly("something else");
-        Jvm.warn().on(CleanerServiceLocator.class, "later, on this thread");
-        assertThat(warnings).contains("later, on this thread");
+    void allOtherWarningsAreHeard() throws InterruptedException {
+        Thread other = new Thread(() -> Jvm.warn().on(CleanerServiceLocator.class, "on another thread"));
+        ChronicleWarnings.suppress();
+        Jvm.warn().on(ChronicleWarningsTest.class, "something else");
+        other.start();
+        other.join();
+        assertThat(warnings).containsExactly("something else", "on another thread");
+    }
+
+    /** Can fail only on Java 26 and later. */
+    @Test
+    void aNewSegmentCausesNoWarning(@TempDir Path directory) throws IOException {
+        try (SegmentAppender appender = Writing.MAPPED.appender(Volume.local(), directory, 1 << 20)) {
+            appender.append(new byte[8], 0, 8);
+        }
+        assertThat(warnings).isEmpty();
     }
 
     /** The check with the three readings that it takes: before, after it has allocated 4 KiB, after it has freed them. */

@@ -1,8 +1,11 @@
 package io.kvorum.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.offset;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LauncherTest {
     private static final Path LAUNCHER = Path.of("src/main/launcher/kvorum");
     private static final Path OPTIONS = Path.of("src/main/conf/jvm.options");
+    private static final long HEAP_ALIGNMENT_MAX = 32 << 20;
 
     @TempDir
     Path directory;
@@ -39,8 +43,13 @@ final class LauncherTest {
 
     @Test
     void theHeapIsHalfOfTheMemoryUnlessXmxIsSet() throws Exception {
-        assertThat(launch(0, "-XX:MaxRAM=2g")).contains("-XX:MaxHeapSize=" + (1 << 30), "-XX:+UseSerialGC");
-        assertThat(launch(0, "-XX:MaxRAM=2g -Xmx64m")).contains("-XX:MaxHeapSize=" + (64 << 20));
+        long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        String flags = launch(0, "");
+        long heap = Long.parseLong(flags.replaceFirst("(?s).*-XX:MaxHeapSize=(\\d+).*", "$1"));
+
+        assertThat(flags).contains("-XX:+UseSerialGC");
+        assertThat(heap).as("rounded by the JVM").isCloseTo(memory / 2, offset(HEAP_ALIGNMENT_MAX));
+        assertThat(launch(0, "-Xmx64m")).contains("-XX:MaxHeapSize=" + (64 << 20));
     }
 
     @Test

@@ -30,7 +30,7 @@ public class SmallMemoryIT {
     @Test
     void largeValuesAfterManySmallKeysEndNobody(@TempDir Path directory) throws Exception {
         try (ServerProcess server = ServerProcess.in(directory)
-                        .variable("KVORUM_JAVA_OPTS", PackagedServer.javaOptions("-XX:MaxRAM=320m"))
+                        .variable("KVORUM_JAVA_OPTS", PackagedServer.javaOptions("-Xmx160m"))
                         .start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             Queue<ListenableFuture<?>> calls = new ArrayDeque<>();

@@ -32,7 +32,7 @@ final class Pod {
             "JAVA_HOME",
             JAVA_HOME,
             "KVORUM_JAVA_OPTS",
-            PackagedServer.javaOptions("-XX:MaxRAM=512m"),
+            PackagedServer.javaOptions("-Xmx256m"),
             "KVORUM_WARM_UP",
             "0s",
             "KVORUM_PREPARE_AFTER",

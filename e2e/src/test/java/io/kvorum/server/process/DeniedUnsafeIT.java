@@ -20,7 +20,7 @@ final class DeniedUnsafeIT {
         try (ServerProcess server = ServerProcess.in(directory)
                 .variable(
                         "KVORUM_JAVA_OPTS",
-                        PackagedServer.javaOptions("-XX:MaxRAM=512m") + " --sun-misc-unsafe-memory-access=deny")
+                        PackagedServer.javaOptions("-Xmx256m") + " --sun-misc-unsafe-memory-access=deny")
                 .start()) {
             post(server, "put", "{\"key\": \"YQ==\", \"value\": \"" + value + "\"}");
             assertThat(server.log())

@@ -44,7 +44,7 @@ final class HeapIT {
                         .variable("JAVA_HOME", System.getProperty("java.home"))
                         .variable(
                                 "KVORUM_JAVA_OPTS",
-                                "-XX:MaxRAM=4g -XX:TieredStopAtLevel=1 -Xlog:gc:file=" + collections)
+                                "-Xmx2g -XX:TieredStopAtLevel=1 -Xlog:gc:file=" + collections)
                         .variable("KVORUM_WARM_UP", "0s")
                         .start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {

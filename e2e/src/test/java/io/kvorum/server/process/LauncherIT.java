@@ -83,7 +83,7 @@ final class LauncherIT {
     void theStartupCacheIsValidAndHasTheClassesForGrpcTlsClustersAndV2() {
         String required = Runtime.version().feature() < JAVA_WITH_AOT_CACHE ? "-Xshare:on" : "-XX:AOTMode=on";
         try (ServerProcess server = ServerProcess.in(directory)) {
-            server.variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=512m -XX:+PrintSharedArchiveAndExit " + required);
+            server.variable("KVORUM_JAVA_OPTS", "-Xmx256m -XX:+PrintSharedArchiveAndExit " + required);
             assertThat(server.run(List.of()).exitStatus()).isZero();
             assertThat(server.log())
                     .contains(
@@ -190,7 +190,7 @@ final class LauncherIT {
     /** The JVM's flags, from a JVM that exits before it starts a member. */
     private static String flags(ServerProcess launcher) {
         try (ServerProcess server = launcher) {
-            server.variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=512m -XX:+PrintCommandLineFlags --dry-run");
+            server.variable("KVORUM_JAVA_OPTS", "-Xmx256m -XX:+PrintCommandLineFlags --dry-run");
             assertThat(server.run(List.of()).exitStatus()).as(server::log).isZero();
             return server.log();
         }
@@ -205,7 +205,7 @@ final class LauncherIT {
         Path otherJava = otherJavas(home);
         try (ServerProcess server = ServerProcess.packagedIn(home, directory, "--prepare-after=1ms")) {
             server.variable("JAVA_HOME", JAVA_HOME)
-                    .variable("KVORUM_JAVA_OPTS", "-XX:MaxRAM=2g -XX:TieredStopAtLevel=1")
+                    .variable("KVORUM_JAVA_OPTS", "-Xmx1g -XX:TieredStopAtLevel=1")
                     .variable("KVORUM_WARM_UP", "0s")
                     .start();
             Await.until(PREPARATION_LIMIT, server::log, () -> server.log().contains("prepared fast startup"));

@@ -38,7 +38,7 @@ public final class PackagedServer {
                 "JAVA_HOME",
                 System.getProperty("java.home"),
                 "KVORUM_JAVA_OPTS",
-                javaOptions("-XX:MaxRAM=512m"),
+                javaOptions("-Xmx256m"),
                 "KVORUM_WARM_UP",
                 "0s");
     }

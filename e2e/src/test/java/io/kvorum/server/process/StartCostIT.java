@@ -27,7 +27,7 @@ final class StartCostIT {
         try (ServerProcess server = ServerProcess.in(directory)
                         .variable(
                                 "KVORUM_JAVA_OPTS",
-                                PackagedServer.javaOptions("-XX:MaxRAM=512m") + " -XX:ActiveProcessorCount=2")
+                                PackagedServer.javaOptions("-Xmx256m") + " -XX:ActiveProcessorCount=2")
                         .start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             client.put("key", "value");

@@ -23,7 +23,7 @@ final class Installation {
         Files.createSymbolicLink(plugins.resolve("s3"), Path.of("target/plugin").toRealPath());
         this.environment = Map.of(
                 "JAVA_HOME", System.getProperty("java.home"),
-                "KVORUM_JAVA_OPTS", "-XX:MaxRAM=512m -XX:TieredStopAtLevel=1",
+                "KVORUM_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1",
                 "KVORUM_WARM_UP", "0s",
                 "KVORUM_PREPARE_AFTER", "0s",
                 "KVORUM_PLUGIN_DIR", plugins.toString(),

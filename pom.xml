@@ -1179,6 +1179,7 @@
             </execution>
           </executions>
         </plugin>
+        <!-- Only .ci/lint runs the check: the formatter uses javac's internals, so a new JDK can break it -->
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -1198,15 +1199,6 @@
               <endWithNewline/>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>format-check</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -1,20 +1,28 @@
 package io.kvorum.storage.mapdb;
 
+import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.storage.mapdb.page.Page;
 import io.kvorum.storage.mapdb.page.PageStore;
+import io.kvorum.tck.Await;
 import io.kvorum.tck.storage.StorageBackendContract;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The backend keeps the contract of its port. */
 final class MapDbStorageContractTest extends StorageBackendContract {
     private static final int DAMAGED_BYTE_OF_PAGE = 600;
+
+    private final Map<Path, NodeRuntime> runtimes = new HashMap<>();
 
     @Override
     protected StorageFactory factory() {
@@ -24,6 +32,32 @@ final class MapDbStorageContractTest extends StorageBackendContract {
     @Override
     protected boolean usesVolume() {
         return true;
+    }
+
+    @Override
+    protected NodeRuntime runtime(Path directory) {
+        NodeRuntime runtime = super.runtime(directory);
+        runtimes.put(directory, runtime);
+        return runtime;
+    }
+
+    /** Unlike a crash, a copy is not atomic. The lane of the value collector is blocked so that it cannot commit meanwhile. */
+    @Override
+    protected Path crash(Path directory) {
+        Lane lane = runtimes.get(directory).lane("storage-rebuild", 4);
+        CompletableFuture<Void> blocked = new CompletableFuture<>();
+        CompletableFuture<Void> copied = new CompletableFuture<>();
+        lane.signal(() -> {
+                    blocked.complete(null);
+                    copied.join();
+                })
+                .raise();
+        try {
+            Await.result(blocked);
+            return super.crash(directory);
+        } finally {
+            copied.complete(null);
+        }
     }
 
     /** A byte of every page: whatever is flushed is in the journal, in the data file, or in both. */

@@ -19,8 +19,8 @@ import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.FaultyVolume;
 import io.kvorum.tck.FixedStorageContext;
-import io.kvorum.tck.ThreadedRuntime;
-import io.kvorum.tck.sim.RecordedMetrics;
+import io.kvorum.tck.sim.SimulatedRuntime;
+import io.kvorum.tck.sim.Simulation;
 import io.kvorum.tck.sim.disk.SimulatedDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -29,7 +29,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,12 +41,9 @@ final class MapDbStorageFaultTest {
     private final FaultyVolume files = new FaultyVolume();
     private Volume volume = files;
     private final RecordedBatches batches = new RecordedBatches(7);
-    private ThreadedRuntime runtime;
 
-    @AfterEach
-    void close() {
-        runtime.close();
-    }
+    /** Its time stands still, so that neither the value collector nor the scrub consumes a fault or holds a file open. */
+    private final Simulation simulation = new Simulation(1);
 
     @Test
     void sto9_afterAFailedSyncNothingIsTriedAgain() {
@@ -97,22 +94,20 @@ final class MapDbStorageFaultTest {
             }
             flush(storage);
             // Only the first one has values to relocate
-            storage.defragment().toCompletableFuture().join();
+            await(storage.defragment());
             long before = files.writtenBytes();
-            storage.defragment().toCompletableFuture().join();
+            await(storage.defragment());
             long needed = files.writtenBytes() - before;
             // In the name of the store that counts, in the last round of catching up, in the one before, in the rows
             for (long missing : new long[] {1, 100, 1_100, 20_000}) {
                 files.failWriteAfter(needed - missing);
-                assertThatThrownBy(
-                                () -> storage.defragment().toCompletableFuture().join())
-                        .hasMessageContaining("Input/output error");
+                assertThatThrownBy(() -> await(storage.defragment())).hasMessageContaining("Input/output error");
                 batches.check(storage, batches.last());
             }
 
             storage.apply(batches.next());
             flush(storage);
-            storage.defragment().toCompletableFuture().join();
+            await(storage.defragment());
             batches.check(storage, batches.last());
         }
     }
@@ -245,7 +240,7 @@ final class MapDbStorageFaultTest {
             flush(storage);
             RowCursor cursor = storage.scan(RecordedBatches.ROWS, KeyRange.ALL, false, Integer.MAX_VALUE);
             StorageSnapshot snapshot = storage.snapshot();
-            storage.defragment().toCompletableFuture().join();
+            await(storage.defragment());
             assertThat(cursor.next()).isTrue();
             cursor.close();
             cursor.close();
@@ -279,7 +274,7 @@ final class MapDbStorageFaultTest {
                 .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 0L)
                 .build();
         Path directory = root.resolve("unflushed");
-        runtime = new ThreadedRuntime(directory);
+        SimulatedRuntime runtime = new SimulatedRuntime(simulation, "store", directory);
         try (StorageBackend storage = factory.create(
                 config,
                 new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20).withVolume(volume))) {
@@ -287,8 +282,7 @@ final class MapDbStorageFaultTest {
                 storage.apply(new WriteBatch()
                         .put(RecordedBatches.ROWS, StorageMeasurement.key(i), Bytes.wrap(new byte[200_000])));
             }
-            assertThat(((RecordedMetrics) runtime.metrics()).gauge("kvorum_storage_journal_bytes"))
-                    .isGreaterThan(4L << 20);
+            assertThat(runtime.metrics().gauge("kvorum_storage_journal_bytes")).isGreaterThan(4L << 20);
         }
     }
 
@@ -307,8 +301,14 @@ final class MapDbStorageFaultTest {
         }
     }
 
-    private static void flush(StorageBackend storage) {
-        storage.flush().toCompletableFuture().join();
+    private void flush(StorageBackend storage) {
+        await(storage.flush());
+    }
+
+    private void await(CompletionStage<Void> stage) {
+        simulation.settle();
+        assertThat(stage.toCompletableFuture()).isDone();
+        stage.toCompletableFuture().join();
     }
 
     private StorageBackend open(Path directory, long journalBytes) {
@@ -325,10 +325,8 @@ final class MapDbStorageFaultTest {
                 .set(StorageSettings.PINNED_BYTES_MAX, 1L << 20)
                 .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, valueFileThresholdBytes)
                 .build();
-        if (runtime != null) {
-            runtime.close();
-        }
-        runtime = new ThreadedRuntime(directory);
+        SimulatedRuntime runtime = new SimulatedRuntime(simulation, "store", directory);
+        runtime.onHalt(halt -> assertThat(halt.cause()).isInstanceOf(StorageCorruptionException.class));
         return factory.create(
                 config,
                 new FixedStorageContext(runtime, directory, RecordedBatches.KEYSPACES, 1 << 20).withVolume(volume));

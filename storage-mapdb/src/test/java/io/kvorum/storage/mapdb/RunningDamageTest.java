@@ -17,7 +17,6 @@ import io.kvorum.storage.mapdb.disk.StorageSettings;
 import io.kvorum.storage.mapdb.page.Page;
 import io.kvorum.storage.mapdb.page.PageStore;
 import io.kvorum.tck.FixedStorageContext;
-import io.kvorum.tck.ThreadedRuntime;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
 import java.io.IOException;
@@ -26,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,10 @@ final class RunningDamageTest {
     @TempDir
     Path directory;
 
-    private ThreadedRuntime runtime;
+    /** The scrub runs only if a test advances the time; otherwise it could find the damage before the call under test. */
+    private final Simulation simulation = new Simulation(1);
+
+    private SimulatedRuntime runtime;
     private StorageBackend storage;
 
     @BeforeEach
@@ -52,7 +55,7 @@ final class RunningDamageTest {
             }
             storage.apply(batch);
         }
-        storage.flush().toCompletableFuture().join();
+        await(storage.flush());
         close();
         // Nothing of it is in memory now
         open();
@@ -61,12 +64,18 @@ final class RunningDamageTest {
     @AfterEach
     void close() {
         storage.close();
-        runtime.close();
     }
 
     private void open() {
-        runtime = new ThreadedRuntime(directory);
+        runtime = new SimulatedRuntime(simulation, "store", directory);
+        runtime.onHalt(halt -> {});
         storage = open(runtime);
+    }
+
+    private void await(CompletionStage<Void> stage) {
+        simulation.settle();
+        assertThat(stage.toCompletableFuture()).isDone();
+        stage.toCompletableFuture().join();
     }
 
     private StorageBackend open(NodeRuntime on) {
@@ -98,7 +107,7 @@ final class RunningDamageTest {
             }
         }
         assertThat(refused).isPositive();
-        assertThat(runtime.haltReason()).contains("gen-1/data is damaged at position ");
+        assertThat(runtime.halted().reason()).contains("gen-1/data is damaged at position ");
         assertThatThrownBy(() -> storage.apply(new WriteBatch())).isInstanceOf(StorageException.class);
     }
 
@@ -118,13 +127,13 @@ final class RunningDamageTest {
             overwriteEveryPage(64);
             assertThatThrownBy(() -> requireRightRows(rows)).isInstanceOf(StorageCorruptionException.class);
         }
-        assertThat(runtime.haltReason()).contains("is damaged at position ");
+        assertThat(runtime.halted().reason()).contains("is damaged at position ");
     }
 
     @Test
     void sto8_aPageThatIsChangedOrRebuiltGetsNoFreshChecksumOverItsDamage() throws IOException {
         overwriteEveryPage(1);
-        assertThatThrownBy(() -> storage.defragment().toCompletableFuture().join())
+        assertThatThrownBy(() -> await(storage.defragment()))
                 .hasCauseInstanceOf(StorageCorruptionException.class);
         assertThatThrownBy(() ->
                         storage.apply(new WriteBatch().delete(RecordedBatches.ROWS, StorageMeasurement.key(ROWS / 2))))
@@ -140,7 +149,6 @@ final class RunningDamageTest {
     @Test
     void sto8_damageThatNobodyReadsIsFoundByTheScrub() throws IOException {
         close();
-        Simulation simulation = new Simulation(1);
         SimulatedRuntime simulated = new SimulatedRuntime(simulation, "scrubbed", directory);
         simulated.onHalt(halt -> assertThat(halt.reason()).contains("gen-1/data is damaged at position "));
         try (StorageBackend unread = open(simulated)) {

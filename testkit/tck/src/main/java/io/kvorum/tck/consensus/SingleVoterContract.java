@@ -264,6 +264,7 @@ abstract class SingleVoterContract {
         member.startNew();
         member.applyCommands("before", 5, 10);
         member.disk().setCapacity(member.disk().used() + 100_000);
+        applyInternal("space is low");
         Bytes client = Slices.utf8("client");
         Bytes internal = Slices.utf8("internal");
         member.propose(client, ProposalKind.CLIENT);
@@ -272,7 +273,15 @@ abstract class SingleVoterContract {
         assertThat(member.machine().commands()).doesNotContain(client);
         assertThat(member.failures().get(client)).singleElement().isInstanceOf(ProposalFailure.NoSpace.class);
         member.disk().setCapacity(Long.MAX_VALUE);
+        applyInternal("space is back");
         member.applyCommands("room again", 5, 10);
+    }
+
+    /** The algorithm's thread may be in the middle of a turn when the space changes. This waits for a later turn. */
+    private void applyInternal(String text) {
+        Bytes command = Slices.utf8(text);
+        member.propose(command, ProposalKind.INTERNAL);
+        member.awaitApplied(command);
     }
 
     @Test

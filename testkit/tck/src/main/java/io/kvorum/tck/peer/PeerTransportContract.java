@@ -141,14 +141,21 @@ public abstract class PeerTransportContract {
 
     /** Sends until something arrives: a connection may have to be made first, and what is sent meanwhile be lost. */
     private void connect(PeerNode from, PeerNode to) {
-        int before = to.messages().size();
+        long before = receivedCount(from, to);
         int[] tries = new int[1];
         await(() -> {
             if (tries[0]++ % 50 == 0) {
                 send(from, to, "hello");
             }
-            return to.messages().size() > before;
+            return receivedCount(from, to) > before;
         });
+    }
+
+    /** A late message from another sender says nothing about this connection. */
+    private static long receivedCount(PeerNode from, PeerNode to) {
+        return to.messages().stream()
+                .filter(message -> message.startsWith(from.id() + ":"))
+                .count();
     }
 
     private <T> Throwable failureOf(CompletionStage<T> stage) {

@@ -20,8 +20,13 @@ public final class Await {
 
     public static void until(BooleanSupplier condition, int seconds, String what) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
+        while (true) {
+            // Read first: if this thread is paused, the condition is checked once more before the wait fails.
+            boolean expired = System.nanoTime() - end > 0;
+            if (condition.getAsBoolean()) {
+                return;
+            }
+            if (expired) {
                 throw new AssertionError("timed out after " + seconds + " s waiting for " + what);
             }
             LockSupport.parkNanos(PAUSE_NANOS);

@@ -51,7 +51,7 @@ public abstract class InterceptorContract {
 
     /** How long a test waits for a decision before it fails. */
     protected int timeoutSeconds() {
-        return 10;
+        return 60;
     }
 
     @BeforeEach

@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -29,6 +30,7 @@ final class TimeLimit implements BeforeEachCallback, InvocationInterceptor, Afte
     private final int seconds;
     private final int secondsStill;
     private final String advice;
+    private final BooleanSupplier counting;
     private ExecutorService executor;
     private volatile Thread thread;
 
@@ -39,6 +41,12 @@ final class TimeLimit implements BeforeEachCallback, InvocationInterceptor, Afte
      * @param secondsStill how long its thread may do nothing but wait for others
      */
     TimeLimit(int seconds, int secondsStill, String advice) {
+        this(seconds, secondsStill, advice, () -> true);
+    }
+
+    /** A limit that counts time only while {@code counting} is true. */
+    TimeLimit(int seconds, int secondsStill, String advice, BooleanSupplier counting) {
+        this.counting = counting;
         this.seconds = seconds;
         this.secondsStill = secondsStill;
         this.advice = advice;
@@ -114,8 +122,8 @@ final class TimeLimit implements BeforeEachCallback, InvocationInterceptor, Afte
 
     private void watch(CompletableFuture<Void> result) throws InterruptedException {
         int still = 0;
-        for (int looks = 0; !isDoneSoon(result); looks++) {
-            still = isWaiting(thread) ? still + 1 : 0;
+        for (int looks = 0; !isDoneSoon(result); looks += counting.getAsBoolean() ? 1 : 0) {
+            still = counting.getAsBoolean() && isWaiting(thread) ? still + 1 : 0;
             if (still > secondsStill * LOOKS_PER_SECOND) {
                 throw stopped("The test was blocked for " + secondsStill + " s waiting for another thread. ");
             }

@@ -21,11 +21,12 @@ class TimeLimitTest {
     static class Waits extends Hangs {
         @Override
         TimeLimit timeLimit() {
-            return new TimeLimit(300, 1, ADVICE);
+            return new TimeLimit(300, 1, ADVICE, () -> hanging);
         }
 
         @Override
         void hang(CompletableFuture<Void> done) {
+            hanging = true;
             done.join();
         }
     }
@@ -33,11 +34,12 @@ class TimeLimitTest {
     static class Spins extends Hangs {
         @Override
         TimeLimit timeLimit() {
-            return new TimeLimit(1, 300, ADVICE);
+            return new TimeLimit(1, 300, ADVICE, () -> hanging);
         }
 
         @Override
         void hang(CompletableFuture<Void> done) {
+            hanging = true;
             while (!done.isDone() && !Thread.currentThread().isInterrupted()) {
                 Thread.onSpinWait();
             }
@@ -45,6 +47,9 @@ class TimeLimitTest {
     }
 
     abstract static class Hangs extends ConsensusContract {
+        /** The limits count from here on, because a slow machine may need more than a second to get this far. */
+        volatile boolean hanging;
+
         abstract void hang(CompletableFuture<Void> done);
 
         @Override

@@ -1,5 +1,7 @@
 package io.kvorum.ratis;
 
+import io.kvorum.replication.driver.DriverSettings;
+import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.tck.consensus.RealTimeConsensusContract;
 
@@ -7,6 +9,14 @@ final class RatisContractTest extends RealTimeConsensusContract {
     @Override
     protected ConsensusFactory factory() {
         return new RatisFactory();
+    }
+
+    /** A Ratis leader steps down after a JVM pause of two election timeouts, even if it is the only voter. */
+    @Override
+    protected Config config(ConsensusFactory factory) {
+        return Config.builder(factory.configKeys())
+                .set(DriverSettings.ELECTION, 50_000L)
+                .build();
     }
 
     @Override

@@ -268,14 +268,19 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
 
     /** Takes no more tasks, lets the lanes run what waits, and ends all threads. May be repeated; blocks. */
     @Override
-    public synchronized void close() {
+    public void close() {
+        close(Duration.ofMillis(THREAD_END_MILLISECONDS));
+    }
+
+    /** @param timeout how long to wait for all threads together */
+    synchronized void close(Duration timeout) {
         if (closed) {
             return;
         }
         closed = true;
         timers.close();
         threads.values().forEach(LaneThread::close);
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(THREAD_END_MILLISECONDS);
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             for (LaneThread thread : threads.values()) {
                 thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));

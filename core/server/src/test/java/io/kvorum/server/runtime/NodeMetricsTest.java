@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -148,6 +149,7 @@ final class NodeMetricsTest {
                     .contains("kvorum_lane_refused_total{lane=\"narrow\"} 1\n")
                     .contains("kvorum_lane_busy_seconds_total{lane=\"narrow\"} 0\n");
             end.complete(null);
+            runtime.close(Duration.ofMinutes(1));
         }
         assertThat(shown.exposition()).doesNotContain("kvorum_lane_busy_seconds_total{lane=\"narrow\"} 0\n");
     }

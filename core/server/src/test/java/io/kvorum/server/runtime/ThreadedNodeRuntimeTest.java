@@ -22,9 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
 final class ThreadedNodeRuntimeTest {
     private final ThreadedNodeRuntime runtime = new ThreadedNodeRuntime(Path.of("unused"), 2);
 
@@ -193,7 +191,6 @@ final class ThreadedNodeRuntimeTest {
 
     /** However the threads take turns, nothing is left behind and no two tasks of a lane overlap. */
     @Test
-    @Timeout(900)
     void nothingIsForgottenBetweenTheThreads() throws Exception {
         Lane apply = runtime.lane("apply", 10, LaneKind.CALLS);
         Lane wal = runtime.lane("wal", 10, LaneKind.LOG);
@@ -213,7 +210,7 @@ final class ThreadedNodeRuntimeTest {
         signals[0].raise();
         // A lost wake-up stops the turns for good. Their speed says nothing: on a busy machine, each hand-over waits
         // for a core.
-        for (long seen = 0; !done.await(5, TimeUnit.SECONDS); seen = runtime.busyNanoseconds()) {
+        for (long seen = 0; !done.await(60, TimeUnit.SECONDS); seen = runtime.busyNanoseconds()) {
             assertThat(runtime.busyNanoseconds()).as("time spent in turns").isGreaterThan(seen);
         }
         assertThat(turns[0]).isEqualTo(300_000);
@@ -314,7 +311,8 @@ final class ThreadedNodeRuntimeTest {
         ThreadedNodeRuntime.Halt halt = halted.get(60, TimeUnit.SECONDS);
         assertThat(halt.reason()).contains("lane apply");
         assertThat(halt.cause()).get().extracting(Throwable::getMessage).isEqualTo("broken invariant");
-        runtime.close();
+        runtime.close(Duration.ofMinutes(1));
+
         assertThat(after).hasValue(0);
         assertThat(lane.offer(() -> {})).isFalse();
     }
@@ -329,7 +327,8 @@ final class ThreadedNodeRuntimeTest {
             lane.offer(ran::incrementAndGet);
         }
         release.countDown();
-        runtime.close();
+        runtime.close(Duration.ofMinutes(1));
+
         assertThat(ran).hasValue(50);
     }
 

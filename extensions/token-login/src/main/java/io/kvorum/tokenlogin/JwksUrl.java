@@ -36,16 +36,18 @@ import javax.net.ssl.TrustManagerFactory;
  */
 final class JwksUrl implements JwksSource {
     /** For the whole download. Shorter than the time for which a member waits for an authenticator. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     private final URI url;
+    private final Duration timeout;
     private final Optional<SSLSocketFactory> tls;
 
     /** Empty for none. Read for each download, because Kubernetes rotates the token. */
     private final String tokenFile;
 
-    JwksUrl(String location, String caFile, String tokenFile) {
+    JwksUrl(String location, String caFile, String tokenFile, Duration timeout) {
         this.tokenFile = tokenFile;
+        this.timeout = timeout;
         url = parse(location);
         tls = caFile.isEmpty() ? Optional.empty() : Optional.of(trusting(caFile).getSocketFactory());
     }
@@ -110,11 +112,11 @@ final class JwksUrl implements JwksSource {
         FutureTask<byte[]> response = new FutureTask<>(() -> download(connection));
         inBackground(response);
         try {
-            return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof IOException cause ? cause : new IOException(failure.getCause());
         } catch (TimeoutException late) {
-            throw new IOException("no complete response within " + TIMEOUT.toSeconds() + " seconds", late);
+            throw new IOException("no complete response within " + timeout.toSeconds() + " seconds", late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupted);
@@ -135,8 +137,8 @@ final class JwksUrl implements JwksSource {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
-        connection.setConnectTimeout(2 * (int) TIMEOUT.toMillis());
-        connection.setReadTimeout(2 * (int) TIMEOUT.toMillis());
+        connection.setConnectTimeout(2 * (int) timeout.toMillis());
+        connection.setReadTimeout(2 * (int) timeout.toMillis());
         connection.setRequestProperty("Accept", "*/*");
         connection.setRequestProperty("Connection", "close");
         if (!tokenFile.isEmpty()) {

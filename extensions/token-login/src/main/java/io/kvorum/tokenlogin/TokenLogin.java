@@ -18,6 +18,7 @@ import io.kvorum.spi.auth.Identity;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,7 @@ final class TokenLogin implements Authenticator {
     }
 
     /** @throws ComponentException if a setting is missing or invalid */
-    static TokenLogin create(Config config, NodeRuntime runtime) {
+    static TokenLogin create(Config config, NodeRuntime runtime, Duration downloadTimeout) {
         List<String> missing = Stream.of(ISSUER, AUDIENCE, JWKS, USER_CLAIM, ROLE_CLAIMS, ROLES)
                 .filter(key -> config.get(key).isBlank())
                 .map(key -> "--" + key.name())
@@ -60,7 +61,7 @@ final class TokenLogin implements Authenticator {
         }
         ClaimMapping mapping = new ClaimMapping(config.get(USER_CLAIM), config.get(ROLE_CLAIMS), config.get(ROLES));
         IssuerKeys keys = new IssuerKeys(
-                JwksSource.of(config.get(JWKS), config.get(CA_FILE), config.get(JWKS_TOKEN_FILE)),
+                JwksSource.of(config.get(JWKS), config.get(CA_FILE), config.get(JWKS_TOKEN_FILE), downloadTimeout),
                 config.get(REFRESH_INTERVAL),
                 runtime);
         TokenVerifier verifier = new TokenVerifier(

@@ -37,6 +37,16 @@ final class TokenLoginFactory implements AuthenticatorFactory {
             .withCheck(interval -> interval.compareTo(Duration.ofSeconds(1)) >= 0, "must be at least 1s")
             .withPlainName();
 
+    private final Duration downloadTimeout;
+
+    TokenLoginFactory() {
+        this(JwksUrl.TIMEOUT);
+    }
+
+    TokenLoginFactory(Duration downloadTimeout) {
+        this.downloadTimeout = downloadTimeout;
+    }
+
     private static ConfigKey<String> text(String name, String defaultValue, String doc) {
         return ConfigKey.text("token-login-" + name, defaultValue, doc).withPlainName();
     }
@@ -68,6 +78,6 @@ final class TokenLoginFactory implements AuthenticatorFactory {
 
     @Override
     public Authenticator create(Config config, AuthenticatorContext context) {
-        return TokenLogin.create(config, context.runtime());
+        return TokenLogin.create(config, context.runtime(), downloadTimeout);
     }
 }

@@ -19,13 +19,13 @@ final class JwksUrlTest {
         try (LocalIssuer issuer = LocalIssuer.withTls(authority.issue("issuer", "shop_login"))) {
             String url = issuer.settings().build().get(TokenLoginFactory.JWKS).replace("127.0.0.1", "shop_login");
 
-            assertThat(new JwksUrl(url, ca, "").read())
+            assertThat(new JwksUrl(url, ca, "", LocalIssuer.TIMEOUT).read())
                     .asString(StandardCharsets.UTF_8)
                     .isEqualTo(issuer.jwks);
             assertThatIOException()
-                    .isThrownBy(new JwksUrl(url.replace("shop", "other"), ca, "")::read)
+                    .isThrownBy(new JwksUrl(url.replace("shop", "other"), ca, "", LocalIssuer.TIMEOUT)::read)
                     .withMessageContaining("other_login");
-            assertThatIOException().isThrownBy(new JwksUrl(url, "", "")::read);
+            assertThatIOException().isThrownBy(new JwksUrl(url, "", "", LocalIssuer.TIMEOUT)::read);
             assertThat(issuer.requests).hasValue(1);
         }
     }

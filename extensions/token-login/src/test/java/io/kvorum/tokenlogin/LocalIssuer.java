@@ -17,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,6 +27,9 @@ import javax.net.ssl.SSLContext;
 /** Signs tokens, and serves its JWKS on a loopback port. */
 final class LocalIssuer implements AutoCloseable {
     static final String NAME = "https://issuer.example";
+
+    /** For downloads that must not time out, even if the test is paused. */
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     final AtomicInteger requests = new AtomicInteger();
     volatile String jwks = "";

@@ -21,7 +21,7 @@ final class TokenLoginContractTest extends AuthenticatorContract {
 
     @Override
     protected AuthenticatorFactory factory() {
-        return new TokenLoginFactory();
+        return issuer.stalled ? new TokenLoginFactory() : new TokenLoginFactory(LocalIssuer.TIMEOUT);
     }
 
     @Override

@@ -69,7 +69,7 @@ final class TokenLoginTest {
     }
 
     private TokenLogin start(Config.Builder settings) {
-        TokenLogin login = TokenLogin.create(settings.build(), runtime);
+        TokenLogin login = TokenLogin.create(settings.build(), runtime, LocalIssuer.TIMEOUT);
         created.add(login);
         return login;
     }
@@ -283,9 +283,9 @@ final class TokenLoginTest {
         assertThat(verify(login, issuer.token())).isPresent();
 
         String url = settings.build().get(TokenLoginFactory.JWKS);
-        assertThatThrownBy(JwksSource.of(url, "", "")::read).hasMessageContainingAll("401", "jwks-token-file");
+        assertThatThrownBy(JwksSource.of(url, "", "", LocalIssuer.TIMEOUT)::read).hasMessageContainingAll("401", "jwks-token-file");
         Files.writeString(file, "two\nsecrets");
-        assertThatThrownBy(JwksSource.of(url, "", file.toString())::read)
+        assertThatThrownBy(JwksSource.of(url, "", file.toString(), LocalIssuer.TIMEOUT)::read)
                 .hasMessageContaining("exactly one token")
                 .hasMessageNotContaining("secrets");
     }
@@ -438,12 +438,12 @@ final class TokenLoginTest {
         assertThatThrownBy(() -> start(issuer.settings().set(TokenLoginFactory.JWKS, secretOnly)))
                 .hasMessageContaining("no public signing key");
         // Creating a source checks its URL, and does not connect.
-        assertThatThrownBy(() -> JwksSource.of("http://127.0.0.1.invalid/keys", "", ""))
+        assertThatThrownBy(() -> JwksSource.of("http://127.0.0.1.invalid/keys", "", "", LocalIssuer.TIMEOUT))
                 .hasMessageContaining("must use https");
-        assertThatThrownBy(() -> JwksSource.of("https://user:secret@localhost/keys", "", ""))
+        assertThatThrownBy(() -> JwksSource.of("https://user:secret@localhost/keys", "", "", LocalIssuer.TIMEOUT))
                 .hasMessageContaining("no user name")
                 .hasMessageNotContaining("secret");
-        assertThatThrownBy(() -> JwksSource.of("https://localhost/keys", secretOnly, ""))
+        assertThatThrownBy(() -> JwksSource.of("https://localhost/keys", secretOnly, "", LocalIssuer.TIMEOUT))
                 .hasMessageContaining("--token-login-ca-file");
     }
 }

@@ -7,6 +7,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.Member.Traffic;
 import io.kvorum.client.MethodCalls.ResponseReader;
+import io.kvorum.client.background.RenewalClock;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
@@ -320,6 +321,10 @@ final class Calls {
 
     Duration timeout() {
         return timeout == null ? settings.timeout() : timeout;
+    }
+
+    RenewalClock renewalClock() {
+        return settings.renewalClock();
     }
 
     int largestAnswer() {

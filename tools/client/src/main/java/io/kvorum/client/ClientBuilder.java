@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.RuntimeVersion;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.client.Login.Secret;
+import io.kvorum.client.background.RenewalClock;
 import io.kvorum.client.background.Warnings;
 import io.kvorum.client.http2.Endpoint;
 import java.nio.file.Path;
@@ -30,6 +31,8 @@ public final class ClientBuilder {
     private boolean persistent = true;
     private boolean requestIds;
     private int largestAnswer = 1 << 30;
+    private Duration slowThreshold = Duration.ofMillis(250);
+    private RenewalClock renewalClock = new RenewalClock();
     private @Nullable Consumer<String> warnings;
 
     ClientBuilder(List<String> endpoints) {
@@ -163,6 +166,18 @@ public final class ClientBuilder {
         return this;
     }
 
+    /** Sets {@link Settings#slowThreshold}, for tests in which the choice of a member must not depend on the machine's speed. */
+    ClientBuilder slowThreshold(Duration threshold) {
+        slowThreshold = threshold;
+        return this;
+    }
+
+    /** For tests that control when leases are renewed and when they expire. */
+    ClientBuilder renewalClock(RenewalClock clock) {
+        renewalClock = clock;
+        return this;
+    }
+
     /**
      * Creates the client, which connects at its first call.
      *
@@ -190,6 +205,8 @@ public final class ClientBuilder {
                 persistent,
                 requestIds,
                 largestAnswer,
+                slowThreshold,
+                renewalClock,
                 new Warnings(warnings));
         return new EtcdClient(new Calls(new Members(settings), settings));
     }

@@ -28,7 +28,7 @@ public final class KeptLease implements AutoCloseable {
     private final Signal lost;
     private final CountDownLatch renewedOrEnded = new CountDownLatch(1);
 
-    /** The local deadline, as {@link System#nanoTime}. */
+    /** The local deadline, as {@link LeaseKeeper#now}. */
     private volatile long deadline;
 
     // Guarded by this
@@ -169,6 +169,6 @@ public final class KeptLease implements AutoCloseable {
 
     /** Nanoseconds until the local deadline. */
     long left() {
-        return deadline - System.nanoTime();
+        return deadline - keeper.now();
     }
 }

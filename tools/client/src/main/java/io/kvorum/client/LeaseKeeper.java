@@ -6,6 +6,7 @@ import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
 import io.kvorum.client.Calls.OpenStream;
+import io.kvorum.client.background.RenewalClock;
 import io.kvorum.client.background.RenewalSchedule;
 import io.kvorum.client.background.Scheduler;
 import io.kvorum.client.error.EtcdException;
@@ -47,21 +48,29 @@ final class LeaseKeeper {
 
     private final Calls calls;
     private final Scheduler scheduler;
+    private final RenewalClock clock;
 
     // Guarded by this
-    private final RenewalSchedule<KeptLease> schedule = new RenewalSchedule<>();
+    private final RenewalSchedule<KeptLease> schedule;
     private boolean running;
 
     LeaseKeeper(Calls calls, Scheduler scheduler) {
         this.calls = calls;
         this.scheduler = scheduler;
+        this.clock = calls.renewalClock();
+        this.schedule = new RenewalSchedule<>(clock);
         scheduler.closed().thenRun(this::wake);
     }
 
-    /** @param sent {@link System#nanoTime} before the grant or renewal was sent */
+    /** The time of the {@link RenewalClock}, in nanoseconds. */
+    long now() {
+        return clock.nanoTime();
+    }
+
+    /** @param sent {@link #now} before the grant or renewal was sent */
     KeptLease keep(long id, long sent, long seconds, Consumer<? super LeaseKeepAliveResponse> renewals) {
         long ttl = nanos(seconds);
-        long now = System.nanoTime();
+        long now = now();
         // After a slow response the remaining time is uncertain, so the lease is renewed before it is returned.
         boolean slow = now - sent > ttl / 3;
         KeptLease lease = new KeptLease(this, scheduler, id, KeptLease.localDeadline(slow ? now : sent, ttl), renewals);
@@ -94,13 +103,13 @@ final class LeaseKeeper {
             calls.start("etcd-client leases", this::run);
             running = true;
         }
-        schedule.put(lease, due, System.nanoTime() + lease.left());
+        schedule.put(lease, due, now() + lease.left());
         notifyAll();
     }
 
     private synchronized void reschedule(KeptLease lease, long due) {
         if (schedule.contains(lease)) {
-            schedule.put(lease, due, System.nanoTime() + lease.left());
+            schedule.put(lease, due, now() + lease.left());
         }
     }
 
@@ -136,7 +145,7 @@ final class LeaseKeeper {
                 return schedule.due(STREAMS_MAX * STREAM_LEASES_MAX);
             }
             try {
-                TimeUnit.NANOSECONDS.timedWait(this, wait);
+                clock.timedWait(this, wait);
             } catch (InterruptedException fromACallback) {
                 // The leases still need this thread.
             }
@@ -166,7 +175,7 @@ final class LeaseKeeper {
         private final Deque<KeptLease> unanswered;
         private final Deadline deadline;
         private final boolean single;
-        private final long sent = System.nanoTime();
+        private final long sent = now();
         private @Nullable OpenStream open;
 
         Batch(List<KeptLease> leases, Deadline deadline) {
@@ -242,7 +251,7 @@ final class LeaseKeeper {
                 }
             }
             // After a timeout the retry is immediate, while calls still avoid the silent member.
-            long retry = System.nanoTime() + (deadline.passed() ? 0 : RETRY_NANOS);
+            long retry = now() + (deadline.passed() ? 0 : RETRY_NANOS);
             for (KeptLease lease : unanswered) {
                 if (!rejected) {
                     reschedule(lease, retry);

@@ -18,9 +18,6 @@ final class Member {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(5);
 
-    /** Calls avoid a member whose probe takes longer than this. */
-    private static final long SLOW_PROBE = TimeUnit.MILLISECONDS.toNanos(250);
-
     /** Enough that a quick restart of the member causes no warning. */
     private static final int FAILURES_BEFORE_WARNING = 8;
 
@@ -98,7 +95,7 @@ final class Member {
         if (known != null) {
             return known;
         }
-        if (probing && System.nanoTime() - probedAt > SLOW_PROBE) {
+        if (probing && System.nanoTime() - probedAt > settings.slowThreshold().toNanos()) {
             return State.DOWN;
         }
         return pool(traffic).isConnected() ? State.READY : State.UNCONNECTED;

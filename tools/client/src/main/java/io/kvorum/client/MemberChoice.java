@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the member for each attempt. No attempt waits for a connection or goes to a doubtful member while another is ready. Thread-safe. */
 final class MemberChoice {
-    /** If no member is ready, a connection to one more is started at this interval. Also limits the wait for probes. */
-    private static final Duration STAGGER = Duration.ofMillis(250);
+    /** If no member is ready, those that have failed are probed at this interval. Also limits the wait for probes. */
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
 
     private final Members members;
     private final List<Member> all;
@@ -83,7 +83,7 @@ final class MemberChoice {
                 if (candidate.state(traffic) == State.UNCONNECTED) {
                     started.add(candidate);
                     candidate.pool(traffic).connectSoon();
-                    chosen = awaitConnection(started, STAGGER);
+                    chosen = awaitConnection(started, members.slowThreshold());
                 }
             }
             return chosen == null ? ready() : chosen;
@@ -123,7 +123,7 @@ final class MemberChoice {
                         return member;
                     }
                 }
-                if (!members.awaitChange(seen, end.orIn(STAGGER))) {
+                if (!members.awaitChange(seen, end.orIn(PROBE_INTERVAL))) {
                     if (end.passed() || members.isClosed()) {
                         return null;
                     }
@@ -143,7 +143,7 @@ final class MemberChoice {
 
         /** Waits briefly for the probes. */
         private Member leastBad() {
-            Deadline end = deadline.share(1).orIn(STAGGER);
+            Deadline end = deadline.share(1).orIn(PROBE_INTERVAL);
             long seen;
             do {
                 seen = members.changes();

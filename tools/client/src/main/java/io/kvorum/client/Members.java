@@ -18,6 +18,7 @@ final class Members {
     private final List<Member> all = new ArrayList<>();
     private final MemberChoice choice;
     private final Duration connectLimit;
+    private final Duration slowThreshold;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Condition changed = lock.newCondition();
@@ -44,6 +45,7 @@ final class Members {
         }
         choice = new MemberChoice(this, all, settings.balanced());
         connectLimit = settings.attemptTimeout().multipliedBy(2);
+        slowThreshold = settings.slowThreshold();
     }
 
     int count() {
@@ -67,6 +69,11 @@ final class Members {
     /** How long a call waits for a connection attempt, whose name lookup has no timeout. */
     Duration connectLimit() {
         return connectLimit;
+    }
+
+    /** If no member is ready, a connection to one more is started at this interval. */
+    Duration slowThreshold() {
+        return slowThreshold;
     }
 
     /** A connection attempt or a probe has ended. */

@@ -1,12 +1,17 @@
 package io.kvorum.client;
 
 import io.kvorum.client.Login.Secret;
+import io.kvorum.client.background.RenewalClock;
 import io.kvorum.client.http2.Endpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The options that {@link ClientBuilder} has collected. */
+/**
+ * The options that {@link ClientBuilder} has collected.
+ *
+ * @param slowThreshold calls prefer other members to one that takes longer than this to connect or to respond to a probe
+ */
 record Settings(
         List<Endpoint> endpoints,
         Duration timeout,
@@ -21,6 +26,8 @@ record Settings(
         boolean persistent,
         boolean requestIds,
         int largestAnswer,
+        Duration slowThreshold,
+        RenewalClock renewalClock,
         Consumer<String> warnings) {
 
     /** The timeout of a connection attempt. Even if none is configured, one silent server must not block all later attempts. */
@@ -43,6 +50,8 @@ record Settings(
                 true,
                 requestIds,
                 largestAnswer,
+                slowThreshold,
+                renewalClock,
                 warnings);
     }
 }

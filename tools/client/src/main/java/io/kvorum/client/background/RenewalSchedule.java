@@ -9,12 +9,13 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** The leases of a client, ordered by their next renewal and by their deadline. Times are {@link System#nanoTime}. Not thread-safe. */
+/** The leases of a client, ordered by their next renewal and by their deadline. Times are those of its clock. Not thread-safe. */
 public final class RenewalSchedule<L> {
     /** Leases that are due this soon are renewed early, so that many leases need few calls. */
     private static final long LOOKAHEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final long origin = System.nanoTime();
+    private final RenewalClock clock;
+    private final long origin;
     private final Map<L, Entry<L>> entries = new HashMap<>();
     private final NavigableSet<Entry<L>> byDue =
             new TreeSet<>(Comparator.<Entry<L>>comparingLong(Entry::due).thenComparingLong(Entry::sequence));
@@ -24,6 +25,11 @@ public final class RenewalSchedule<L> {
 
     /** Its times are relative to the origin, so that they can be compared. */
     private record Entry<L>(L lease, long due, long deadline, long sequence) {}
+
+    public RenewalSchedule(RenewalClock clock) {
+        this.clock = clock;
+        this.origin = clock.nanoTime();
+    }
 
     /** Adds a lease, or moves it. */
     public void put(L lease, long due, long deadline) {
@@ -73,6 +79,6 @@ public final class RenewalSchedule<L> {
     }
 
     private long now() {
-        return System.nanoTime() - origin;
+        return clock.nanoTime() - origin;
     }
 }

@@ -24,10 +24,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +48,7 @@ class CallsTest {
     void start() throws IOException {
         first = new FakeMember().on("Put", DONE).on("Range", RangeResponse.getDefaultInstance());
         second = new FakeMember().on("Put", DONE).on("Range", RangeResponse.getDefaultInstance());
-        client = EtcdClient.of(first.endpoint(), second.endpoint());
+        client = TestClients.to(first.endpoint(), second.endpoint()).build();
     }
 
     @AfterEach
@@ -94,7 +94,7 @@ class CallsTest {
 
     @Test
     void callsMayStayAtAMemberUntilItFails() {
-        try (EtcdClient faithful = EtcdClient.to(List.of(first.endpoint(), second.endpoint()))
+        try (EtcdClient faithful = TestClients.to(first.endpoint(), second.endpoint())
                 .balanced(false)
                 .build()) {
             faithful.put("a", "1");
@@ -116,7 +116,7 @@ class CallsTest {
             call.fail(14, "etcdserver: leader changed");
         });
         try (EtcdClient failFast =
-                EtcdClient.to(List.of(first.endpoint())).persistent(false).build()) {
+                TestClients.to(first.endpoint()).persistent(false).build()) {
             assertThat(failFast.get("a")).isEmpty();
             assertThat(first.count("Range")).isEqualTo(2);
 
@@ -130,7 +130,16 @@ class CallsTest {
     void aReadAtASilentMemberLeavesTimeForAnother() {
         first.on("Range", call -> {});
 
-        assertThat(client.within(Duration.ofSeconds(2)).get("a")).isEmpty();
+        // The silent member's share of the timeout is half a second. The other member's response counts until the
+        // whole timeout has expired.
+        String[] endpoints = new String[100];
+        Arrays.fill(endpoints, first.endpoint());
+        endpoints[1] = second.endpoint();
+
+        try (EtcdClient many =
+                TestClients.to(endpoints).timeout(Duration.ofSeconds(50)).build()) {
+            assertThat(many.get("a")).isEmpty();
+        }
         assertThat(second.count("Range")).isEqualTo(1);
     }
 
@@ -162,8 +171,13 @@ class CallsTest {
         assertThat(client.put("a", "1")).isEqualTo(7);
 
         first.on("Put", call -> call.leave(0));
-        assertThat(client.put("a", "2")).isEqualTo(7);
-        assertThat(client.put("a", "3")).isEqualTo(7);
+        // The first client avoids the member until a probe has succeeded.
+        try (EtcdClient fresh = TestClients.to(first.endpoint(), second.endpoint()).build()) {
+            assertThat(fresh.put("a", "2")).isEqualTo(7);
+            assertThat(first.count("Put")).isEqualTo(2);
+            assertThat(fresh.put("a", "3")).isEqualTo(7);
+        }
+
         assertThat(second.count("Put")).isEqualTo(3);
     }
 
@@ -175,6 +189,7 @@ class CallsTest {
 
         assertThat(client.called("order-17").put("a", "1")).isEqualTo(7);
         assertThat(second.calls)
+                .filteredOn(call -> call.name.equals("Put"))
                 .last()
                 .satisfies(call -> assertThat(call.headers).containsEntry(RequestIds.HEADER, "order-17"));
     }
@@ -232,7 +247,7 @@ class CallsTest {
                         }
                     });
         }
-        try (EtcdClient user = EtcdClient.to(List.of(first.endpoint(), second.endpoint()))
+        try (EtcdClient user = TestClients.to(first.endpoint(), second.endpoint())
                 .user("alice", "wonder")
                 .build()) {
             assertThat(user.put("a", "1")).isEqualTo(7);
@@ -245,7 +260,7 @@ class CallsTest {
     void aWrongPasswordIsSaidAndNotTriedAgain() {
         first.on("Authenticate", call -> call.fail(3, ErrorCode.AUTH_FAILED.text()));
         try (EtcdClient user =
-                EtcdClient.to(List.of(first.endpoint())).user("alice", "x").build()) {
+                TestClients.to(first.endpoint()).user("alice", "x").build()) {
             assertThat(failed(() -> user.put("a", "1")).is(ErrorCode.AUTH_FAILED))
                     .isTrue();
         }
@@ -253,23 +268,23 @@ class CallsTest {
     }
 
     @Test
-    void aSilentMemberCostsTheTimeOfTheCallOnly() throws Exception {
+    void aSilentMemberCostsTheTimeOfTheCallOnly() {
         EtcdClient connected = client.at(first.endpoint());
-        connected.put("a", "0"); // so that the short timeout does not include connecting
-        CompletableFuture<FakeMember.Call> received = new CompletableFuture<>();
-        first.on("Put", call -> received.complete(call));
+        // The short timeout must not include connecting. Its call may expire unsent, so this one shows the header.
+        connected.within(Duration.ofMinutes(1)).put("a", "0");
+        assertThat(first.calls.get(0).headers.get("grpc-timeout")).endsWith("m");
+        first.on("Put", call -> {});
 
         EtcdException failure =
                 failed(() -> connected.within(Duration.ofMillis(200)).put("a", "1"));
 
         assertThat(failure.status()).isEqualTo(StatusCode.DEADLINE_EXCEEDED);
-        assertThat(received.get().headers.get("grpc-timeout")).endsWith("m");
     }
 
     @Test
     void aCallWhoseTimeIsOverIsNotSent() {
         first.on("Put", PutResponse.getDefaultInstance());
-        try (EtcdClient single = EtcdClient.to(List.of(first.endpoint())).build()) {
+        try (EtcdClient single = TestClients.to(first.endpoint()).build()) {
             single.put("a", "1");
 
             EtcdException failure =
@@ -287,7 +302,7 @@ class CallsTest {
         KeyValue row =
                 KeyValue.newBuilder().setValue(ByteString.copyFromUtf8(large)).build();
         first.on("Range", RangeResponse.newBuilder().addKvs(row).build());
-        try (EtcdClient one = EtcdClient.of(first.endpoint())) {
+        try (EtcdClient one = TestClients.to(first.endpoint()).build()) {
             one.put("a", large);
             assertThat(one.get("a")).isEqualTo(Optional.of(large));
         }
@@ -300,7 +315,7 @@ class CallsTest {
             try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 Thread thread = new Thread(() -> greet(other, greeting));
                 thread.start();
-                EtcdClient stray = EtcdClient.to(List.of("127.0.0.1:" + other.getLocalPort()))
+                EtcdClient stray = TestClients.to("127.0.0.1:" + other.getLocalPort())
                         .persistent(false)
                         .build();
                 try (stray) {

@@ -1,5 +1,8 @@
 package io.kvorum.client;
 
+import static io.kvorum.client.TestClients.NEVER;
+import static io.kvorum.client.TestClients.to;
+import static io.kvorum.client.TestClients.withoutTimeouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,8 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Calls avoid endpoints that cannot serve, and return to them. The timeouts are so long that waiting for one fails the test. */
 @Timeout(60)
 final class EndpointStatesTest {
-    private static final Duration NEVER = Duration.ofHours(1);
-
     private final FakeMember troubled;
     private final FakeMember healthy;
 
@@ -56,10 +57,6 @@ final class EndpointStatesTest {
 
     private static FakeMember.Method failing(ErrorCode code) {
         return call -> call.fail(code.status().number(), code.text());
-    }
-
-    private static ClientBuilder to(String... endpoints) {
-        return EtcdClient.to(List.of(endpoints)).timeout(NEVER).connectTimeout(NEVER);
     }
 
     @AfterEach
@@ -191,7 +188,7 @@ final class EndpointStatesTest {
     @Test
     void oneFailureOfTheOnlyHealthyMemberDoesNotSendCallsToASilentOne() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                EtcdClient client = to("127.0.0.1:" + silent.getLocalPort(), healthy.endpoint())
+                EtcdClient client = withoutTimeouts("127.0.0.1:" + silent.getLocalPort(), healthy.endpoint())
                         .build()) {
             healthy.on("Range", call -> {
                 serving(healthy);
@@ -204,7 +201,7 @@ final class EndpointStatesTest {
     @Test
     void noCallWaitsForAnEndpointThatNeverResponds() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                EtcdClient client = to("127.0.0.1:" + silent.getLocalPort(), healthy.endpoint())
+                EtcdClient client = withoutTimeouts("127.0.0.1:" + silent.getLocalPort(), healthy.endpoint())
                         .build()) {
             for (int i = 0; i < 10; i++) {
                 client.put("key", "value");

@@ -19,10 +19,10 @@ import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.FakeMember;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,13 +42,15 @@ class FailoverTest {
     private static final SnapshotResponse CHUNK =
             SnapshotResponse.newBuilder().setRemainingBytes(1).build();
 
+    private final SimulatedRenewalClock clock = new SimulatedRenewalClock();
     private FakeMember broken;
     private FakeMember healthy;
     private EtcdClient client;
 
     @BeforeEach
     void start() throws IOException {
-        broken = new FakeMember();
+        // A probe that succeeded could send calls back to this endpoint at any moment.
+        broken = new FakeMember().on("Check", call -> call.page(503));
         healthy = new FakeMember()
                 .on("Range", RangeResponse.getDefaultInstance())
                 .on("Put", PutResponse.getDefaultInstance())
@@ -57,12 +59,11 @@ class FailoverTest {
                     call.send(CREATED);
                     call.send(PROGRESS);
                 });
-        client = to(broken, healthy).build();
+        client = to(broken, healthy).renewalClock(clock).build();
     }
 
     private static ClientBuilder to(FakeMember... members) {
-        return EtcdClient.to(List.of(members).stream().map(FakeMember::endpoint).toList())
-                .timeout(Duration.ofSeconds(50))
+        return TestClients.to(Stream.of(members).map(FakeMember::endpoint).toArray(String[]::new))
                 .balanced(false);
     }
 
@@ -180,15 +181,16 @@ class FailoverTest {
         CompletableFuture<Void> renewed = new CompletableFuture<>();
         broken.on(
                         "LeaseGrant",
-                        LeaseGrantResponse.newBuilder().setID(1).setTTL(6).build())
+                        LeaseGrantResponse.newBuilder().setID(1).setTTL(600).build())
                 .on("LeaseKeepAlive", call -> call.fail(14, ErrorCode.NO_LEADER.text()));
         healthy.on("LeaseKeepAlive", call -> {
             call.complete(
                     LeaseKeepAliveResponse.newBuilder().setID(1).setTTL(600).build());
             renewed.complete(null);
         });
-        try (KeptLease lease = client.keep(Duration.ofSeconds(6))) {
-            CompletableFuture.anyOf(renewed, lease.lost()).join();
+        try (KeptLease lease = client.keep(Duration.ofSeconds(600))) {
+            CompletableFuture.anyOf(clock.runFor(Duration.ofSeconds(300)), lease.lost())
+                    .join();
         }
         assertThat(renewed).isDone();
     }

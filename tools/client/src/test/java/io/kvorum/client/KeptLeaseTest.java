@@ -11,7 +11,6 @@ import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.client.http2.FakeMember;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +20,12 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class KeptLeaseTest {
+    private static final Duration TTL = Duration.ofMinutes(30);
+
+    /** Covers three renewals. */
+    private static final Duration LONGER_THAN_TTL = Duration.ofMinutes(35);
+
+    private final SimulatedRenewalClock clock = new SimulatedRenewalClock();
     private final AtomicLong ids = new AtomicLong();
     private FakeMember first;
     private FakeMember second;
@@ -30,7 +35,9 @@ class KeptLeaseTest {
     void start() throws IOException {
         first = granting();
         second = granting();
-        client = EtcdClient.of(first.endpoint(), second.endpoint());
+        client = TestClients.to(first.endpoint(), second.endpoint())
+                .renewalClock(clock)
+                .build();
     }
 
     private FakeMember granting() throws IOException {
@@ -60,15 +67,14 @@ class KeptLeaseTest {
 
     @Test
     void aLeaseIsRenewedAtAMemberThatLives() throws Exception {
-        CountDownLatch renewals = new CountDownLatch(3);
         first.on("LeaseKeepAlive", FakeMember.Call::cut);
-        second.on("LeaseKeepAlive", call -> {
-            renew(call, 3);
-            renewals.countDown();
-        });
+        second.on("LeaseKeepAlive", call -> renew(call, TTL.toSeconds()));
 
-        try (KeptLease lease = client.keep(Duration.ofSeconds(3))) {
-            assertThat(renewals.await(50, TimeUnit.SECONDS)).isTrue();
+        try (KeptLease lease = client.keep(TTL)) {
+            clock.runFor(LONGER_THAN_TTL).get(50, TimeUnit.SECONDS);
+
+            assertThat(second.count("LeaseKeepAlive")).isEqualTo(3);
+            assertThat(lease.alive()).isTrue();
             assertThat(lease.lost()).isNotDone();
         }
     }
@@ -78,7 +84,8 @@ class KeptLeaseTest {
         first.on("LeaseKeepAlive", call -> renew(call, 0));
         second.on("LeaseKeepAlive", call -> renew(call, 0));
 
-        KeptLease lease = client.keep(Duration.ofSeconds(1));
+        KeptLease lease = client.keep(TTL);
+        var unused = clock.runFor(TTL.dividedBy(2));
 
         assertThat(lease.lost().get(50, TimeUnit.SECONDS)).isNull();
         assertThat(lease.alive()).isFalse();
@@ -86,24 +93,23 @@ class KeptLeaseTest {
 
     @Test
     void aRefusalOfOneLeaseDoesNotEndTheOthers() throws Exception {
-        CountDownLatch renewals = new CountDownLatch(2);
         for (FakeMember member : new FakeMember[] {first, second}) {
             member.on("LeaseKeepAlive", call -> {
                 if (LeaseKeepAliveRequest.parseFrom(call.request).getID() == 1) {
                     call.fail(7, ErrorCode.PERMISSION_DENIED.text());
                 } else {
-                    renew(call, 3);
-                    renewals.countDown();
+                    renew(call, TTL.toSeconds());
                 }
             });
         }
 
-        KeptLease refused = client.keep(Duration.ofSeconds(3));
-        KeptLease other = client.keep(Duration.ofSeconds(3));
+        KeptLease refused = client.keep(TTL);
+        KeptLease other = client.keep(TTL);
+        clock.runFor(LONGER_THAN_TTL).get(50, TimeUnit.SECONDS);
 
         assertThatThrownBy(() -> refused.lost().get(50, TimeUnit.SECONDS))
                 .hasRootCauseMessage(ErrorCode.PERMISSION_DENIED.text());
-        assertThat(renewals.await(50, TimeUnit.SECONDS)).isTrue();
+        assertThat(other.alive()).isTrue();
         assertThat(other.lost()).isNotDone();
     }
 }

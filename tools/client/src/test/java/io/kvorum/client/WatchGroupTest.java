@@ -50,7 +50,7 @@ class WatchGroupTest {
                     KeyValue.newBuilder().setKey(create.getKey()).setModRevision(create.getStartRevision());
             call.send(response.addEvents(Event.newBuilder().setKv(row)).build());
         });
-        client = EtcdClient.of(member.endpoint());
+        client = TestClients.to(member.endpoint()).build();
         group = client.watchGroup();
     }
 

@@ -38,7 +38,7 @@ class WatcherTest {
     @BeforeEach
     void start() throws IOException {
         member = new FakeMember();
-        client = EtcdClient.of(member.endpoint());
+        client = TestClients.to(member.endpoint()).build();
     }
 
     @AfterEach
@@ -163,10 +163,23 @@ class WatcherTest {
     void aWatchThatFindsNoMemberSaysWhy() throws IOException {
         member.close();
 
-        EtcdException failure = catchThrowableOfType(
-                EtcdException.class, () -> client.within(Duration.ofSeconds(1)).watch(ALL));
+        try (EtcdClient failFast =
+                TestClients.to(member.endpoint()).persistent(false).build()) {
+            EtcdException failure = catchThrowableOfType(EtcdException.class, () -> failFast.watch(ALL));
 
-        assertThat(failure.text()).contains(member.endpoint()).containsIgnoringCase("refused");
+            assertThat(failure.text()).contains(member.endpoint()).containsIgnoringCase("refused");
+        }
+    }
+
+    /** The reason is that of the last connection attempt, which the timeout may have cut short. */
+    @Test
+    void aWatchThatKeepsTryingNamesTheMemberAtItsTimeout() throws IOException {
+        member.close();
+
+        EtcdException failure = catchThrowableOfType(
+                EtcdException.class, () -> client.within(Duration.ofMillis(300)).watch(ALL));
+
+        assertThat(failure.text()).contains(member.endpoint());
     }
 
     @Test

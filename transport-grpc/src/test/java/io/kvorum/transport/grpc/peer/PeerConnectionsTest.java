@@ -105,9 +105,15 @@ class PeerConnectionsTest {
             Bytes large = Bytes.wrap(new byte[100_000]);
             Conditions.await(() -> {
                 one.channel().send(two.id, Urgency.BULK, large);
-                return one.counted("kvorum_peer_dropped_total") > 1_000;
+                return proxy.faults() >= 1;
             });
-            assertThat(proxy.faults()).isGreaterThanOrEqualTo(1);
+            // The queue may also have overflowed before the freeze, if the proxy or the event loop was slow.
+            double droppedBefore = one.counted("kvorum_peer_dropped_total");
+            Conditions.await(() -> {
+                one.channel().send(two.id, Urgency.BULK, large);
+                return one.counted("kvorum_peer_dropped_total") > droppedBefore + 1_000;
+            });
+
             assertThat(one.counted("kvorum_peer_queue_bytes")).isLessThan(1_100_000);
             one.sendUntilHeard(two, Urgency.URGENT, "urgent");
             proxy.release();
@@ -221,10 +227,13 @@ class PeerConnectionsTest {
 
     @Test
     void aMemberIsReportedGoneOnlyAfterItHasStopped() {
+        // Member 3 never starts. Member 2 listens before the first attempt to connect, because a failure of one link
+        // counts if it is handled after the other link has connected.
+        Membership three = TestMember.membership(urlOne, urlTwo, LoopbackPorts.url());
         try (TestMember one = TestMember.started(1, urlOne)) {
-            one.transport.setPeers(TestMember.membership(urlOne, urlTwo));
             try (TestMember two = TestMember.started(2, urlTwo)) {
-                two.transport.setPeers(TestMember.membership(urlOne, urlTwo));
+                one.transport.setPeers(three);
+                two.transport.setPeers(three);
                 one.sendUntilHeard(two, "hello");
                 two.sendUntilHeard(one, "hello");
                 assertThat(one.gone).isEmpty();

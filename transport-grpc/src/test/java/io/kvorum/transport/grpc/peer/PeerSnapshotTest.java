@@ -113,8 +113,10 @@ class PeerSnapshotTest {
     @Test
     void peer5_anInterruptedSnapshotGoesOnWhereTheReceiverStands() throws IOException {
         int interruptions = 3;
+        // More than the sender's window of 2 MB, so the receiver has written a part of each attempt before the cut.
+        int bytesPerAttempt = 2_400_000;
         try (TestMember two = TestMember.started(2, urlTwo);
-                Proxy proxy = new Proxy(urlTwo, Proxy.Fault.CUT, 1_500_000, interruptions);
+                Proxy proxy = new Proxy(urlTwo, Proxy.Fault.CUT, bytesPerAttempt, interruptions);
                 TestMember one = TestMember.started(1, urlOne)) {
             one.transport.setPeers(TestMember.membership(urlOne, proxy.url()));
             Sink sink = Sink.ready();

@@ -17,6 +17,7 @@ import io.kvorum.spi.tls.TlsIdentity;
 import io.kvorum.tck.ThreadedRuntime;
 import io.kvorum.transport.grpc.peer.connection.PeerSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -49,6 +50,12 @@ final class TestMember implements AutoCloseable, PeerReceiver {
             Optional<TlsIdentity> clientIdentity,
             List<PeerRefusal> refusals)
             implements PeerContext {
+        /** Extends the transport's timeouts for connecting, handshakes and snapshots beyond any pause of the machine. */
+        @Override
+        public Duration electionTimeout() {
+            return Duration.ofMinutes(1);
+        }
+
         @Override
         public void onRefused(PeerRefusal refusal) {
             refusals.add(refusal);

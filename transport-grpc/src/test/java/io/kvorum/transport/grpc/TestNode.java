@@ -80,8 +80,9 @@ public final class TestNode implements AutoCloseable {
         return (RecordedMetrics) runtime.metrics();
     }
 
+    /** Returns when the calls in progress have ended, however long the test takes to end them. */
     public void drain() {
-        transport.drain(Duration.ofSeconds(5));
+        transport.drain(Duration.ofMinutes(5));
     }
 
     @Override

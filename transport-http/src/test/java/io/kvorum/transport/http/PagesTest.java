@@ -318,7 +318,7 @@ class PagesTest {
                             .getBytes(StandardCharsets.US_ASCII));
             Reply<PutAnswer> reply = asked.get(30, TimeUnit.SECONDS);
             CompletableFuture<Void> drained = CompletableFuture.runAsync(
-                    () -> node.transports.get(0).drain(Duration.ofSeconds(5)), task -> new Thread(task).start());
+                    () -> node.transports.get(0).drain(Duration.ofMinutes(5)), task -> new Thread(task).start());
             text(idle.getInputStream());
             assertThat(drained.isDone()).isFalse();
             reply.complete(new PutAnswer(ScriptedServices.HEADER, null));

@@ -2,6 +2,7 @@ package io.kvorum.transport.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.tck.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -32,6 +33,11 @@ class BodyMemoryTest {
                 stalled.add(socket);
                 beginBody(socket, 3_000_000, 1_000_000);
             }
+            // Until then, the bodies may still be in the sockets' buffers.
+            Await.until(
+                    () -> node.metrics().count("kvorum_http_given_up_total", "reason", "no_memory") > 0,
+                    60,
+                    "the bodies to exhaust the budget");
             assertThat(node.post("/v3/kv/put", "{}").statusCode())
                     .as("a small request")
                     .isEqualTo(200);
@@ -43,8 +49,6 @@ class BodyMemoryTest {
             }
             assertThat(answer.statusCode()).isEqualTo(200);
             assertThat(node.memory.taken()).isLessThanOrEqualTo(node.memory.bytesMax());
-            assertThat(node.metrics().count("kvorum_http_given_up_total", "reason", "no_memory"))
-                    .isPositive();
         } finally {
             for (Socket socket : stalled) {
                 socket.close();
@@ -70,9 +74,7 @@ class BodyMemoryTest {
     }
 
     static void untilNothingIsTaken(TestNode node) {
-        while (node.memory.taken() > 0) {
-            Thread.onSpinWait();
-        }
+        Await.until(() -> node.memory.taken() == 0, 60, "the release of all memory");
     }
 
     @Test

@@ -25,7 +25,7 @@ final class MemberClientTest {
 
     @Test
     void isSharedAndClosedWithTheServer() throws InterruptedException {
-        Kvorum server = builder.start();
+        Kvorum server = builder.clientOptions(TestTimeouts::extend).start();
         Ownership lock;
         try (server) {
             assertThat(server.client()).isSameAs(server.client());
@@ -46,7 +46,7 @@ final class MemberClientTest {
         try (Kvorum server = builder.start()) {
             assertThatThrownBy(server::client).hasMessageContainingAll("only with TLS", "clientOptions");
         }
-        builder.clientOptions(client -> client.tls(TlsOptions.usual().withoutVerification()));
+        builder.clientOptions(client -> TestTimeouts.extend(client).tls(TlsOptions.usual().withoutVerification()));
         try (Kvorum server = builder.start()) {
             assertThat(server.client().put("key", "value")).isEqualTo(2);
         }
@@ -54,7 +54,7 @@ final class MemberClientTest {
 
     @Test
     void logsInOnceAuthenticationIsEnabled() {
-        builder.setting("bcrypt-cost", "4").clientOptions(client -> client.user("root", "secret"));
+        builder.setting("bcrypt-cost", "4").clientOptions(client -> TestTimeouts.extend(client).user("root", "secret"));
         try (Kvorum server = builder.start()) {
             EtcdClient client = server.client();
             client.auth()
@@ -82,6 +82,7 @@ final class MemberClientTest {
     @Test
     void failsWithTheReasonWhenTheMemberHalts(@TempDir Path directory) throws Exception {
         try (Kvorum server = Kvorum.embedded()
+                .clientOptions(TestTimeouts::extend)
                 .dataDirectory(directory.resolve("data"))
                 .port(0)
                 .start()) {
@@ -109,6 +110,7 @@ final class MemberClientTest {
     @Test
     void aHaltIsReportedIfTheApplicationClosesAsSoonAsACallFails(@TempDir Path directory) throws Exception {
         Kvorum server = Kvorum.embedded()
+                .clientOptions(TestTimeouts::extend)
                 .dataDirectory(directory.resolve("data"))
                 .port(0)
                 .start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.server.Kvorum;
+import io.kvorum.server.TestTimeouts;
 import io.kvorum.spi.ComponentException;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,7 @@ final class GrpcTransportsTest {
                 .setting("grpc-reflection", "false")
                 .setting("grpc-keepalive-min-time", "1s")
                 .setting("max-concurrent-streams", "10")
+                .clientOptions(TestTimeouts::extend)
                 .start()) {
             assertThat(server.client().put("key", "value")).isEqualTo(2);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.server.Kvorum;
+import io.kvorum.server.TestTimeouts;
 import io.kvorum.tck.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ final class ArchiveAccidentsTest {
 
     private Kvorum.Builder member(String data) {
         return Kvorum.embedded()
+                .clientOptions(TestTimeouts::extend)
                 .dataDirectory(home.resolve(data))
                 .port(0)
                 .setting("wal", "file")

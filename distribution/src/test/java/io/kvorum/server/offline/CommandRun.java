@@ -34,12 +34,14 @@ record CommandRun(String out, String error, int status) {
     }
 
     static CommandRun run(Path directory, String program, String line) {
+        // The defaults, 5 s for a command and half of that for connecting, are too short for a busy machine.
+        String options = program.equals("kvorumutl") ? "" : "--command-timeout=60s ";
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output out = Output.standard(written);
         Invocation invocation = new Invocation(
                 program,
-                List.of(line.split(" ")),
+                List.of((options + line).split(" ")),
                 Map.of(),
                 directory,
                 InputStream.nullInputStream(),

@@ -47,7 +47,7 @@ final class SalvagePagesTest {
     static void write() throws IOException {
         Path whole = shared.resolve("whole");
         try (Kvorum server = start(whole);
-                EtcdClient client = EtcdClient.of(server.clientEndpoint())) {
+                EtcdClient client = WrittenMember.connect(server)) {
             String to = " --endpoints=" + server.clientEndpoint();
             CommandRun.ctl(shared, "put deleted " + "x".repeat(3000) + to);
             CommandRun.ctl(shared, "del deleted" + to);

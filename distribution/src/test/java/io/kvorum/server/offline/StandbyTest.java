@@ -21,6 +21,7 @@ import io.kvorum.client.EtcdClient;
 import io.kvorum.client.Watcher;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.server.Kvorum;
+import io.kvorum.server.TestTimeouts;
 import io.kvorum.tck.Await;
 import java.io.File;
 import java.io.IOException;
@@ -58,6 +59,7 @@ final class StandbyTest {
 
     private Kvorum.Builder member(String name) {
         return Kvorum.embedded()
+                .clientOptions(TestTimeouts::extend)
                 .dataDirectory(directory.resolve(name))
                 .setting("name", name)
                 .port(0);
@@ -164,10 +166,10 @@ final class StandbyTest {
         ctl(primary, "auth enable");
         ctl(primary, "--user=root:secret put key guarded");
         Await.until(() -> requiresLogin(client), 60, "authentication on the standby");
-        try (EtcdClient root = EtcdClient.to(List.of(standby.clientEndpoint()))
+        try (EtcdClient root = TestTimeouts.extend(EtcdClient.to(List.of(standby.clientEndpoint())))
                         .user("root", "secret")
                         .build();
-                EtcdClient guesser = EtcdClient.to(List.of(standby.clientEndpoint()))
+                EtcdClient guesser = TestTimeouts.extend(EtcdClient.to(List.of(standby.clientEndpoint())))
                         .user("root", "guess")
                         .build()) {
             awaitRevision(root, 3);

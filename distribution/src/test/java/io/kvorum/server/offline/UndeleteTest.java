@@ -55,7 +55,7 @@ final class UndeleteTest {
     private String ctl(String... lines) {
         String last = "";
         for (String line : lines) {
-            last = CommandRun.ctl(home, "--command-timeout=60s --endpoints=" + endpoint + " " + line);
+            last = CommandRun.ctl(home, "--endpoints=" + endpoint + " " + line);
         }
         return last;
     }

@@ -9,6 +9,7 @@ import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.server.Kvorum;
+import io.kvorum.server.TestTimeouts;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.RowCursor;
@@ -17,6 +18,7 @@ import io.kvorum.utl.source.Source;
 import io.kvorum.utl.source.Sources;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -29,7 +31,7 @@ final class WrittenMember {
     /** Fills a new directory. */
     static void write(Path directory) {
         try (Kvorum server = start(directory);
-                EtcdClient client = EtcdClient.of(server.clientEndpoint())) {
+                EtcdClient client = connect(server)) {
             long lease = client.lease()
                     .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(1000).build())
                     .getID();
@@ -43,9 +45,14 @@ final class WrittenMember {
         }
         // A new start takes all pages from the journal to the data file, where damage counts.
         try (Kvorum server = start(directory);
-                EtcdClient client = EtcdClient.of(server.clientEndpoint())) {
+                EtcdClient client = connect(server)) {
             write(client, KEYS / 2, KEYS / 2 + 50, 0);
         }
+    }
+
+    static EtcdClient connect(Kvorum server) {
+        return TestTimeouts.extend(EtcdClient.to(List.of(server.clientEndpoint())))
+                .build();
     }
 
     private static Kvorum start(Path directory) {

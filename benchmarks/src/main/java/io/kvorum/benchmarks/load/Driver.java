@@ -100,7 +100,8 @@ public final class Driver {
             if (goesOn.test(n)) {
                 call(client, n, now, true);
             } else {
-                finishOne(now);
+                // The condition may have seen a later time, and the run must not appear to end before its deadline.
+                finishOne(System.nanoTime());
             }
         }
 

@@ -14,6 +14,11 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Every benchmark runs for a moment, so that none can rot; the figures mean nothing. */
 final class BenchmarksRunTest {
+    static {
+        // JMH refuses to run while any other build on the machine holds its lock file in the temporary directory.
+        System.setProperty("jmh.ignoreLock", "true");
+    }
+
     @ParameterizedTest
     @ValueSource(classes = {ApplyBenchmark.class, RangeBenchmark.class, StorageBenchmark.class, WatchBenchmark.class})
     void everyBenchmarkOfAClassRuns(Class<?> benchmarks) throws Exception {

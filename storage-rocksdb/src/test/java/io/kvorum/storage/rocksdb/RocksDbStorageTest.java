@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
 
 /** What the contract leaves open: native memory, the lock, and looking at rows that nobody uses. */
 final class RocksDbStorageTest {
@@ -196,20 +197,35 @@ final class RocksDbStorageTest {
 
     /** The quota has to see it without a call of defragment. */
     @Test
-    void deletedRowsAreNotInUseOnceThatIsFlushed() {
+    void deletedRowsAreNotInUseOnceThatIsFlushed() throws RocksDBException {
         try (StorageBackend storage = open()) {
             assertThat(storage.stats().inUse()).isLessThan(100_000);
             SampleStorage.write(storage, 0, 4_000);
-            assertThat(storage.stats().inUse()).isBetween(3_500_000L, 6_000_000L);
+            assertThat(inUseWhileIdle(storage)).isBetween(3_500_000L, 6_000_000L);
             SampleStorage.flush(storage);
-            assertThat(storage.stats().inUse()).isBetween(3_500_000L, 6_000_000L);
+            assertThat(inUseWhileIdle(storage)).isBetween(3_500_000L, 6_000_000L);
             WriteBatch deletions = new WriteBatch();
             for (int row = 0; row < 3_000; row++) {
                 deletions.delete(SampleStorage.ROWS, SampleStorage.key(row));
             }
             storage.apply(deletions);
             SampleStorage.flush(storage);
-            assertThat(storage.stats().inUse()).isBetween(500_000L, 2_000_000L);
+            assertThat(inUseWhileIdle(storage)).isBetween(500_000L, 2_000_000L);
+        }
+    }
+
+    /** The statistics are read in several steps, so a background flush that ends between two of them is counted twice. */
+    private static long inUseWhileIdle(StorageBackend storage) throws RocksDBException {
+        Store store = ((RocksDbStorage) storage).hold();
+        try {
+            store.database().pauseBackgroundWork();
+            try {
+                return storage.stats().inUse();
+            } finally {
+                store.database().continueBackgroundWork();
+            }
+        } finally {
+            store.leave();
         }
     }
 

@@ -65,7 +65,8 @@ record Plan(int members, Lifetime lifetime, boolean onDisk, boolean tls, List<St
 
     private static Path makeDirectory() {
         try {
-            return Files.createTempDirectory("kvorum-test-");
+            return Files.createTempDirectory(
+                    "kvorum-test-" + ProcessHandle.current().pid() + "-");
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot create a directory for the cluster", failure);
         }

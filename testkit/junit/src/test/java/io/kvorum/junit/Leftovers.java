@@ -20,7 +20,7 @@ final class Leftovers {
     private final Set<Path> files = files();
 
     /**
-     * Threads may take a moment to end, and files may be those of tests in another JVM, which go, too.
+     * Threads may take a moment to end.
      *
      * @param endpoints of servers that have ended, with commas
      */
@@ -50,9 +50,11 @@ final class Leftovers {
                 .toList();
     }
 
+    /** Only those of this JVM: another one may keep its own for any length of time. */
     private static Set<Path> files() {
+        String own = "kvorum-(cluster|test)-" + ProcessHandle.current().pid() + "-.*";
         try (Stream<Path> all = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-            return all.filter(path -> path.getFileName().toString().matches("kvorum-(cluster|test)-.*"))
+            return all.filter(path -> path.getFileName().toString().matches(own))
                     .collect(Collectors.toSet());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -14,6 +14,8 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.core.task.support.TaskExecutorAdapter;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
@@ -206,6 +209,8 @@ final class KvorumLockRegistryTest {
     void anIdleCandidateWritesNothing() {
         AtomicInteger attempts = new AtomicInteger();
         var initiator = new LockRegistryLeaderInitiator(other, new DefaultCandidate("id", "job"));
+        ExecutorService candidate = Executors.newSingleThreadExecutor();
+        initiator.setTaskExecutor(new TaskExecutorAdapter(candidate));
         initiator.setHeartBeatMillis(20);
         initiator.setPublishFailedEvents(true);
         initiator.setApplicationEventPublisher(event -> attempts.incrementAndGet());
@@ -216,7 +221,9 @@ final class KvorumLockRegistryTest {
             assertThat(Keys.strings(client).getPrefix(PREFIX).revision()).isEqualTo(lock.fencingToken());
         } finally {
             initiator.stop();
-            Await.until(() -> "the candidate to stop", () -> other.activeLocks() == 0);
+            // The number of active locks is also 0 between two attempts.
+            candidate.shutdown();
+            Await.until(() -> "the candidate to stop", candidate::isTerminated);
             lock.unlock();
         }
     }

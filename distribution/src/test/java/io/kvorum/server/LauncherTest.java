@@ -1,7 +1,7 @@
 package io.kvorum.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.offset;
+import static org.assertj.core.api.Assertions.within;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class LauncherTest {
         long heap = Long.parseLong(flags.replaceFirst("(?s).*-XX:MaxHeapSize=(\\d+).*", "$1"));
 
         assertThat(flags).contains("-XX:+UseSerialGC");
-        assertThat(heap).as("rounded by the JVM").isCloseTo(memory / 2, offset(HEAP_ALIGNMENT_MAX));
+        assertThat(heap).as("rounded by the JVM").isCloseTo(memory / 2, within(HEAP_ALIGNMENT_MAX));
         assertThat(launch(0, "-Xmx64m")).contains("-XX:MaxHeapSize=" + (64 << 20));
     }
 

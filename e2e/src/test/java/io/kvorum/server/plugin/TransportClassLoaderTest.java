@@ -30,6 +30,7 @@ final class TransportClassLoaderTest {
 
         Kvorum.embedded()
                 .inMemory()
+                .port(0)
                 .setting("plugin-dir", plugins.toString())
                 .setting("client-transports", "grpc,recording")
                 .setting("client-transport-recording-file", calls.toString())

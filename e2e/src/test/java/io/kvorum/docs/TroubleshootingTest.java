@@ -2,6 +2,7 @@ package io.kvorum.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.architecture.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,12 +39,8 @@ final class TroubleshootingTest {
 
     private static String sources() throws IOException {
         StringBuilder all = new StringBuilder();
-        try (Stream<Path> files = Files.find(
-                Page.ROOT,
-                20,
-                (file, attributes) -> file.toString().endsWith(".java")
-                        && file.toString().replace('\\', '/').contains("/src/main/java/"))) {
-            for (Path file : files.toList()) {
+        for (Path file : SourceTree.files(Page.ROOT)) {
+            if (file.toString().replace('\\', '/').matches(".*/src/main/java/.*\\.java")) {
                 all.append(JOINT.matcher(Files.readString(file)).replaceAll("")).append('\n');
             }
         }

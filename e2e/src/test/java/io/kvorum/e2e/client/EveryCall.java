@@ -56,6 +56,7 @@ import io.kvorum.client.RangePages;
 import io.kvorum.client.Watcher;
 import io.kvorum.client.error.CompactedException;
 import io.kvorum.client.error.EtcdException;
+import io.kvorum.e2e.TestClients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -252,7 +253,7 @@ final class EveryCall {
                         .is(ErrorCode.USER_EMPTY))
                 .isTrue();
         try (EtcdClient admin =
-                EtcdClient.to(List.of(endpoint)).user("root", "secret").build()) {
+                TestClients.to(endpoint).user("root", "secret").build()) {
             admin.put("a", "1");
             roles(admin);
             admin.auth().authDisable(AuthDisableRequest.getDefaultInstance());
@@ -284,7 +285,7 @@ final class EveryCall {
                         .setPassword("wonder")
                         .build());
         try (EtcdClient alice =
-                EtcdClient.to(List.of(endpoint)).user("alice", "wonder").build()) {
+                TestClients.to(endpoint).user("alice", "wonder").build()) {
             assertThat(alice.get("a")).contains("1");
             assertThat(catchThrowableOfType(EtcdException.class, () -> alice.put("a", "2"))
                             .is(ErrorCode.PERMISSION_DENIED))

@@ -14,6 +14,7 @@ import io.grpc.stub.StreamObserver;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.e2e.Http;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.server.Kvorum;
 import io.kvorum.tck.Await;
 import java.io.IOException;
@@ -48,6 +49,7 @@ final class HostedServiceTest {
                 .inMemory()
                 .plugin(plugin)
                 .setting("services", plugin.name())
+                .clientOptions(client -> client.timeout(TestClients.TIMEOUT))
                 .port(0);
     }
 

@@ -20,6 +20,7 @@ import io.kvorum.client.EtcdClient;
 import io.kvorum.client.TlsOptions;
 import io.kvorum.docs.examples.UnitsPlugin;
 import io.kvorum.e2e.Http;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.server.Kvorum;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
@@ -59,6 +60,7 @@ final class AuthenticatorsTest {
         try (Kvorum server = Kvorum.embedded()
                 .inMemory()
                 .port(0)
+                .clientOptions(client -> client.timeout(TestClients.TIMEOUT))
                 .setting("client-transports", transports)
                 .setting("bcrypt-cost", "4")
                 .setting("audit-log", audit.toString())
@@ -125,7 +127,7 @@ final class AuthenticatorsTest {
                         .setting("client-cert-auth", "true")
                         .start();
                 EtcdClient client =
-                        EtcdClient.to(List.of(server.clientEndpoint())).tls(tls).build()) {
+                        TestClients.to(server.clientEndpoint()).tls(tls).build()) {
             enableAuthentication(client);
 
             client.put("a", "value");
@@ -169,7 +171,7 @@ final class AuthenticatorsTest {
     }
 
     private static void put(String endpoint, String key, UnaryOperator<ClientBuilder> login) {
-        try (EtcdClient client = login.apply(EtcdClient.to(List.of(endpoint))).build()) {
+        try (EtcdClient client = login.apply(TestClients.to(endpoint)).build()) {
             client.put(key, "value");
         }
     }

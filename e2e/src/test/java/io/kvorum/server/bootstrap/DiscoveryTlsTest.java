@@ -53,7 +53,8 @@ final class DiscoveryTlsTest {
     }
 
     private static GrpcRegistry registry(String endpoint, String... flags) {
-        List<String> all = new ArrayList<>(List.of("--discovery-endpoints=" + endpoint, "--discovery-token=t"));
+        List<String> all = new ArrayList<>(
+                List.of("--discovery-endpoints=" + endpoint, "--discovery-token=t", "--discovery-request-timeout=90s"));
         all.addAll(List.of(flags));
         return new GrpcRegistry(Settings.of(all.toArray(String[]::new)));
     }

@@ -51,6 +51,7 @@ final class GrpcRegistryTest {
         return new GrpcRegistry(Settings.of(
                 "--discovery-endpoints=" + endpoint,
                 "--discovery-token=t",
+                "--discovery-request-timeout=90s",
                 "--discovery-user=root",
                 "--discovery-password=" + password));
     }
@@ -100,6 +101,8 @@ final class GrpcRegistryTest {
                     endpoint,
                     "discovery-token",
                     "t",
+                    "discovery-request-timeout",
+                    "90s",
                     "discovery-user",
                     "root",
                     "discovery-password",

@@ -13,7 +13,6 @@ import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.api.etcdserverpb.HashKVResponse;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
-import io.kvorum.api.etcdserverpb.MoveLeaderRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
@@ -25,6 +24,7 @@ import io.kvorum.archive.recovery.ReplayListener;
 import io.kvorum.archive.recovery.Target;
 import io.kvorum.archive.store.ObjectStores;
 import io.kvorum.client.EtcdClient;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.spi.config.Config;
@@ -68,7 +68,6 @@ final class ArchiveHistoryTest {
     void everyRestoreHasTheHashThatTheClusterHadAtThatRevision(@TempDir Path directory) throws IOException {
         Archive archive = new Archive(ObjectStores.open(directory.toString()), null);
         try (TestCluster cluster = Clusters.of(3)
-                // On a busy machine, the leader must change only when the test moves it.
                 .setting("archive", directory.toUri().toString())
                 .setting("archive-interval", "10ms")
                 .setting("archive-hash-interval", "100ms")
@@ -99,7 +98,7 @@ final class ArchiveHistoryTest {
 
     private void writeAndMoveLeader(TestCluster cluster) {
         TestMember leader = cluster.leader();
-        try (EtcdClient client = EtcdClient.of(leader.endpoint())) {
+        try (EtcdClient client = TestClients.forClusterMember(leader.endpoint())) {
             for (int step = 0; step < STEPS / LEADERS; step++) {
                 write(client);
                 HashKVResponse hash = client.maintenance().hashKV(HashKVRequest.getDefaultInstance());
@@ -107,13 +106,8 @@ final class ArchiveHistoryTest {
                         hash.getHashRevision(),
                         new Observed(hash.getHash(), hash.getCompactRevision(), leases.size(), users.size()));
             }
-            long successor =
-                    cluster.follower().status().orElseThrow().getHeader().getMemberId();
-            client.maintenance()
-                    .moveLeader(MoveLeaderRequest.newBuilder()
-                            .setTargetID(successor)
-                            .build());
         }
+        cluster.transferLeadership(cluster.follower());
     }
 
     private void write(EtcdClient client) {

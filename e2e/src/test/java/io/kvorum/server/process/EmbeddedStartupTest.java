@@ -6,6 +6,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.kvorum.client.EtcdClient;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.server.Kvorum;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.FreePorts;
@@ -69,9 +71,11 @@ final class EmbeddedStartupTest {
 
         CompletableFuture<Kvorum> again = member("a").startAsync();
         try (Kvorum second = member("b").start();
-                Kvorum first = again.join()) {
-            first.client().put("key", "value");
-            assertThat(second.client().get("key")).contains("value");
+                Kvorum first = again.join();
+                EtcdClient toFirst = TestClients.forClusterMember(first.clientEndpoint());
+                EtcdClient toSecond = TestClients.forClusterMember(second.clientEndpoint())) {
+            toFirst.put("key", "value");
+            assertThat(toSecond.get("key")).contains("value");
         }
     }
 

@@ -2,7 +2,8 @@ package io.kvorum.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.e2e.GrpcClient;
+import io.kvorum.client.EtcdClient;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
@@ -56,12 +57,12 @@ final class FoundersTest {
         assertThat(last).as("one of three is no quorum").isNotDone();
         try (Kvorum first = start(0);
                 Kvorum alone = last.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-                GrpcClient client = new GrpcClient(first.clientEndpoint())) {
+                EtcdClient client = TestClients.forClusterMember(first.clientEndpoint())) {
             client.put("two", "of three");
             assertThat(alone.clientEndpoint()).isNotEmpty();
             try (Kvorum late = start(1);
-                    GrpcClient toLate = new GrpcClient(late.clientEndpoint())) {
-                assertThat(toLate.get("two").getKvsCount()).isEqualTo(1);
+                    EtcdClient toLate = TestClients.forClusterMember(late.clientEndpoint())) {
+                assertThat(toLate.get("two")).contains("of three");
             }
         }
     }

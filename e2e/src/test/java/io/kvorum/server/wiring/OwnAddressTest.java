@@ -3,8 +3,9 @@ package io.kvorum.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kvorum.e2e.GrpcClient;
+import io.kvorum.client.EtcdClient;
 import io.kvorum.e2e.Loopback;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.server.bootstrap.SystemNameService;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
@@ -71,10 +72,10 @@ final class OwnAddressTest {
                 CompletableFuture.supplyAsync(() -> start("a", "127.0.0.2"), task -> new Thread(task).start());
         try (Node other = start("b", "127.0.0.3");
                 Node one = first.get(START_SECONDS, TimeUnit.SECONDS);
-                GrpcClient toOne = new GrpcClient(one.clientUrls().get(0));
-                GrpcClient toOther = new GrpcClient(other.clientUrls().get(0))) {
+                EtcdClient toOne = TestClients.forClusterMember(one.clientUrls().get(0));
+                EtcdClient toOther = TestClients.forClusterMember(other.clientUrls().get(0))) {
             toOne.put("from", "one");
-            assertThat(toOther.get("from").getKvs(0).getValue().toStringUtf8()).isEqualTo("one");
+            assertThat(toOther.get("from")).contains("one");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.kvorum.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.docs.examples.JsonLinesPlugin;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;
@@ -16,8 +17,8 @@ import io.kvorum.spi.export.ExporterContext;
 import io.kvorum.spi.export.ExporterFactory;
 import io.kvorum.spi.export.SnapshotReason;
 import io.kvorum.testing.Await;
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,38 +35,49 @@ final class ExporterExampleTest {
     Path directory;
 
     @Test
-    void theExampleWritesEachChangeOnceAcrossARestart() throws IOException {
+    void theExampleWritesEachChangeOnceAcrossARestart() {
         Path changes = directory.resolve("changes");
         Kvorum.Builder builder = Kvorum.embedded()
                 .plugin(new JsonLinesPlugin())
                 .dataDirectory(directory.resolve("data"))
                 .setting("exporters", "json-lines")
                 .setting("exporter-json-lines-directory", changes.toString())
+                .clientOptions(client -> client.timeout(TestClients.TIMEOUT))
                 .port(0);
         try (Kvorum server = builder.start()) {
             server.client().put("foo", "bar");
-            Await.until(() -> "the first snapshot", () -> hasContent(changes));
+            awaitExport(changes, 2);
         }
         try (Kvorum server = builder.start()) {
             server.client().put("foo", "baz");
+            awaitExport(changes, 3);
         }
 
-        List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.list(changes)) {
-            for (Path file : files.sorted().toList()) {
-                lines.addAll(Files.readAllLines(file));
-            }
-        }
-        assertThat(lines)
+        assertThat(lines(changes))
                 .containsExactly(
                         "{\"type\":\"RESET\"}",
                         "{\"type\":\"PUT\",\"revision\":2,\"key\":\"Zm9v\",\"value\":\"YmFy\"}",
                         "{\"type\":\"PUT\",\"revision\":3,\"key\":\"Zm9v\",\"value\":\"YmF6\"}");
     }
 
-    private static boolean hasContent(Path changes) {
-        File[] files = changes.toFile().listFiles(file -> file.length() > 0);
-        return files != null && files.length > 0;
+    /** A member that stops exports its backlog for a limited time only. */
+    private static void awaitExport(Path changes, long revision) {
+        Await.until(
+                () -> "the export of revision " + revision,
+                () -> Files.isDirectory(changes)
+                        && lines(changes).stream().anyMatch(line -> line.contains("\"revision\":" + revision + ",")));
+    }
+
+    private static List<String> lines(Path changes) {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.list(changes)) {
+            for (Path file : files.sorted().toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return lines;
     }
 
     @Test
@@ -76,6 +88,7 @@ final class ExporterExampleTest {
                 .inMemory()
                 .setting("exporters", "blocked")
                 .setting("export-history-bytes", "65536")
+                .clientOptions(client -> client.timeout(TestClients.TIMEOUT))
                 .port(0)
                 .start()) {
             Await.until(() -> "the first snapshot", () -> !exporter.reasons.isEmpty());

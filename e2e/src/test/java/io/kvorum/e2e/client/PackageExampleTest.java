@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.KeptLease;
+import io.kvorum.e2e.TestClients;
 import io.kvorum.server.process.EmbeddedServers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,9 +40,10 @@ class PackageExampleTest {
     @Test
     void itRunsAsItStandsThere() throws IOException {
         try (EmbeddedServers servers = new EmbeddedServers()) {
-            String endpoint = servers.inMemory().clientEndpoint();
+            // The minimum TTL is 1.5 election timeouts, so the example's short lease outlives the test.
+            String endpoint = servers.inMemory("election-timeout", "50000").clientEndpoint();
             example(endpoint);
-            try (EtcdClient client = EtcdClient.of(endpoint)) {
+            try (EtcdClient client = TestClients.to(endpoint).build()) {
                 assertThat(client.get("colour")).contains("blue");
                 assertThat(client.get("here")).contains("");
             }

@@ -30,7 +30,9 @@ final class ExamplesTest {
         PrintStream console = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         List<String> calls = new CopyOnWriteArrayList<>();
-        try (TestCluster cluster = TestCluster.of(1).start()) {
+        // The minimum TTL is 1.5 election timeouts, so the examples' short leases do not expire during a pause.
+        try (TestCluster cluster =
+                TestCluster.of(1).setting("election-timeout", "50000").start()) {
             EtcdClient client = cluster.client();
             client.put("config/colour", "blue");
             System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));

@@ -328,6 +328,8 @@ abstract class QueueRecipesContract extends EverydayCallsContract {
                         leader -> observed.add(leader.map(Leader::value).orElse("none")));
                 Candidacy ann = election.join("ann", term -> calls.add("+ann"), () -> calls.add("-ann"))) {
             assertThat(next(calls)).isEqualTo("+ann");
+            // An observer that reloads skips intermediate leaders, so each one is awaited before the next change.
+            assertThat(List.of(next(observed), next(observed))).containsExactly("none", "ann");
             Candidacy bob = election.join("bob", term -> calls.add("+bob"), () -> calls.add("-bob"));
             revoke(client, awaitQueue(client, name, 2).get(0).lease());
 
@@ -336,12 +338,13 @@ abstract class QueueRecipesContract extends EverydayCallsContract {
             assertThat(election.leader().orElseThrow().fencingToken())
                     .isEqualTo(bob.leadership().orElseThrow().fencingToken());
             assertThat(awaitQueue(client, name, 2)).extracting(Entry::value).containsExactly("bob", "ann");
+            assertThat(next(observed)).isEqualTo("bob");
 
             bob.close();
             assertThat(List.of(next(calls), next(calls)))
                     .as("onLost precedes the next election")
                     .containsExactly("-bob", "+ann");
-            assertThat(Stream.generate(() -> next(observed)).limit(4)).containsExactly("none", "ann", "bob", "ann");
+            assertThat(next(observed)).isEqualTo("ann");
         }
         assertThat(calls).containsExactly("-ann");
         assertThat(election.leader()).isEmpty();

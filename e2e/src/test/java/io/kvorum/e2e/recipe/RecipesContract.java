@@ -1,7 +1,6 @@
 package io.kvorum.e2e.recipe;
 
 import static io.kvorum.e2e.recipe.Checks.LONG_TTL;
-import static io.kvorum.e2e.recipe.Checks.awaitQueue;
 import static io.kvorum.e2e.recipe.Checks.next;
 import static io.kvorum.e2e.recipe.Checks.queue;
 import static io.kvorum.e2e.recipe.Checks.revoke;
@@ -43,6 +42,7 @@ abstract class RecipesContract extends QueueRecipesContract {
         AtomicReference<WatchedCache<String, String>> self = new AtomicReference<>();
         Set<List<String>> states = ConcurrentHashMap.newKeySet();
         try (WatchedCache<String, String> cache = WatchedCache.of(keys, name + "/")
+                .maxStaleness(LONG_TTL) // a probe that times out causes a reload, which merges revisions
                 .onChange(change -> {
                     Optional.ofNullable(self.get())
                             .ifPresent(started -> states.add(started.snapshot().stream()
@@ -84,17 +84,30 @@ abstract class RecipesContract extends QueueRecipesContract {
 
     @Test
     void aRegistrationComesBackAfterItsLeaseOrItsKeyIsLost() throws InterruptedException {
-        ServiceRegistry registry = ServiceRegistry.of(client, name).withTtl(LONG_TTL);
+        ServiceRegistry registry = ServiceRegistry.of(client, name);
         BlockingQueue<String> changes = new LinkedBlockingQueue<>();
-        try (ServiceRegistry.Instances instances =
-                registry.watch(change -> changes.add(change.value().orElse("gone")))) {
-            try (Subscription registration = registry.register("one", "10.0.0.1:80")) {
+        try (LossyProxy proxy = new LossyProxy(endpoint());
+                EtcdClient instance = Checks.client(proxy.endpoint());
+                ServiceRegistry.Instances instances =
+                        registry.watch(change -> changes.add(change.value().orElse("gone")))) {
+            try (Subscription registration =
+                    ServiceRegistry.of(instance, name).withTtl(LONG_TTL).register("one", "10.0.0.1:80")) {
                 assertThat(registry.instances()).isEqualTo(Map.of("one", "10.0.0.1:80"));
-                revoke(client, queue(client, name).get(0).lease());
-                awaitQueue(client, name, 1);
-                keys.delete(name + "/one");
-                assertThat(Stream.generate(() -> next(changes)).limit(5))
-                        .containsExactly("10.0.0.1:80", "gone", "10.0.0.1:80", "gone", "10.0.0.1:80");
+                assertThat(next(changes)).isEqualTo("10.0.0.1:80");
+
+                List<Runnable> losses = List.of(
+                        () -> revoke(client, queue(client, name).get(0).lease()), () -> keys.delete(name + "/one"));
+                for (Runnable loss : losses) {
+                    // A watcher that reloads would miss a loss that has already been repaired.
+                    proxy.pause();
+                    try {
+                        loss.run();
+                        assertThat(next(changes)).isEqualTo("gone");
+                    } finally {
+                        proxy.resume();
+                    }
+                    assertThat(next(changes)).isEqualTo("10.0.0.1:80");
+                }
                 assertThat(instances.current()).isEqualTo(Map.of("one", "10.0.0.1:80"));
             }
             assertThat(registry.instances()).isEmpty();

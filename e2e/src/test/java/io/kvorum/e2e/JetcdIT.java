@@ -57,6 +57,9 @@ public class JetcdIT {
     /** The client renews after a third of it; the rest is what a machine may be late by, client and server together. */
     private static final long LEASE_SECONDS = 9;
 
+    /** Longer than all tests: a lease that expired with its keys would add a revision in the middle of another test. */
+    private static final long LONG_LEASE_SECONDS = 3600;
+
     @TempDir
     static Path directory;
 
@@ -303,8 +306,8 @@ public class JetcdIT {
 
     @Test
     void lockAndElection() throws Exception {
-        long one = result(client.getLeaseClient().grant(60)).getID();
-        long other = result(client.getLeaseClient().grant(60)).getID();
+        long one = result(client.getLeaseClient().grant(LONG_LEASE_SECONDS)).getID();
+        long other = result(client.getLeaseClient().grant(LONG_LEASE_SECONDS)).getID();
         Lock locks = client.getLockClient();
         ByteSequence held = result(locks.lock(bytes("lock"), one)).getKey();
         CompletableFuture<LockResponse> waiting = locks.lock(bytes("lock"), other);

@@ -52,7 +52,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program with jetcd, as Java users of etcd write it. */
-@Tag("smoke")
 public class JetcdIT {
     /** The client renews after a third of it; the rest is what a machine may be late by, client and server together. */
     private static final long LEASE_SECONDS = 9;
@@ -87,6 +86,7 @@ public class JetcdIT {
     }
 
     @Test
+    @Tag("smoke")
     void putGetDelete() throws Exception {
         KV kv = client.getKVClient();
         long first = result(kv.put(bytes("kv/a"), bytes("1"))).getHeader().getRevision();
@@ -121,6 +121,7 @@ public class JetcdIT {
     }
 
     @Test
+    @Tag("smoke")
     void transactions() throws Exception {
         KV kv = client.getKVClient();
         Cmp isNew = new Cmp(bytes("txn"), Cmp.Op.EQUAL, CmpTarget.version(0));
@@ -134,6 +135,7 @@ public class JetcdIT {
     }
 
     @Test
+    @Tag("smoke")
     void watchFromARevisionWithFormerPairs() throws Exception {
         KV kv = client.getKVClient();
         long first = result(kv.put(bytes("watch/a"), bytes("1"))).getHeader().getRevision();
@@ -163,6 +165,7 @@ public class JetcdIT {
     }
 
     @Test
+    @Tag("smoke")
     void aWatchBelowTheCompactionIsToldSo() throws Exception {
         KV kv = client.getKVClient();
         result(kv.put(bytes("old"), bytes("1")));
@@ -188,6 +191,7 @@ public class JetcdIT {
         return event;
     }
 
+    /** Not a smoke test: it runs in real time, so a pause of a few seconds makes the lease expire. */
     @Test
     void aLeaseLivesWhileItIsKeptAliveAndTakesItsKeyAlong() throws Exception {
         Lease leases = client.getLeaseClient();
@@ -227,12 +231,29 @@ public class JetcdIT {
         assertThat(life.getGrantedTTL()).isEqualTo(LEASE_SECONDS);
         result(leases.revoke(lease));
         assertThat(result(kv.get(bytes("leased"))).getCount()).isZero();
-        assertThat(result(leases.keepAliveOnce(result(leases.grant(60)).getID()))
-                        .getTTL())
-                .isEqualTo(60);
     }
 
     @Test
+    @Tag("smoke")
+    void aLeaseIsRenewedOnceAndRevokedWithItsKey() throws Exception {
+        Lease leases = client.getLeaseClient();
+        KV kv = client.getKVClient();
+        long lease = result(leases.grant(LONG_LEASE_SECONDS)).getID();
+        result(kv.put(
+                bytes("revoked"),
+                bytes("x"),
+                PutOption.builder().withLeaseId(lease).build()));
+
+        assertThat(result(leases.keepAliveOnce(lease)).getTTL()).isEqualTo(LONG_LEASE_SECONDS);
+        var life = result(leases.timeToLive(
+                lease, LeaseOption.builder().withAttachedKeys().build()));
+        assertThat(life.getKeys()).containsExactly(bytes("revoked"));
+        result(leases.revoke(lease));
+        assertThat(result(kv.get(bytes("revoked"))).getCount()).isZero();
+    }
+
+    @Test
+    @Tag("smoke")
     void errorsComeWithTheirText() {
         assertThatThrownBy(() -> result(client.getKVClient()
                         .put(
@@ -249,6 +270,7 @@ public class JetcdIT {
     }
 
     @Test
+    @Tag("smoke")
     void maintenance() throws Exception {
         Maintenance maintenance = client.getMaintenanceClient();
         result(client.getKVClient().put(bytes("maintenance"), bytes("1")));
@@ -269,6 +291,7 @@ public class JetcdIT {
     }
 
     @Test
+    @Tag("smoke")
     void usersAndRoles() throws Exception {
         Auth users = client.getAuthClient();
         result(users.userAdd(bytes("root"), bytes("secret")));
@@ -305,6 +328,7 @@ public class JetcdIT {
     }
 
     @Test
+    @Tag("smoke")
     void lockAndElection() throws Exception {
         long one = result(client.getLeaseClient().grant(LONG_LEASE_SECONDS)).getID();
         long other = result(client.getLeaseClient().grant(LONG_LEASE_SECONDS)).getID();

@@ -25,6 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -82,13 +83,20 @@ final class FailingListenersTest {
     }
 
     @Test
-    void aWatchAndALeaseSignalThatTheyHaveStopped() {
+    void aWatchSignalsThatItHasStopped() {
         Error failure = new AssertionError("planned");
         CompletableFuture<Throwable> ended = new CompletableFuture<>();
         try (Watcher watcher = keys.watch("a", change -> fail(failure), ended::complete)) {
             keys.put("a", "1");
             assertThat(result(ended)).isSameAs(failure);
         }
+    }
+
+    /** Needs a renewal in real time: a pause of a few seconds would make the lease expire first. */
+    @Test
+    @Tag("slow")
+    void aLeaseSignalsThatItsRenewalHasStopped() {
+        Error failure = new AssertionError("planned");
         long id = client.lease()
                 .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(6).build())
                 .getID();

@@ -85,7 +85,8 @@ public class FailuresIT {
                 return;
             }
             judgement.passFinally();
-            if (!ChosenParts.isRaft()) {
+            // How long an election takes depends on the machine, so only the long form judges it.
+            if (!ChosenParts.isRaft() || !Boolean.getBoolean(LONG_FORM)) {
                 return;
             }
             for (int i = 0; i < MORE_LOSSES_MAX && !waits.mostInTime(); i++) {

@@ -1,7 +1,6 @@
 package io.kvorum.e2e.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.server.process.EmbeddedServers;
 import io.kvorum.server.process.PackagedServer;
@@ -50,12 +49,17 @@ final class LauncherIT {
     /** Any bytes, whatever the locale; and a reader that goes early, of which nothing is said. */
     @Test
     void bytesAndPipesAreThoseOfTheShell() throws Exception {
-        assumeTrue(
-                Files.exists(Path.of("/proc/self/cmdline")), "without /proc, arguments that are not UTF-8 are refused");
         try (EmbeddedServers servers = new EmbeddedServers()) {
-            String endpoints = " --endpoints=" + servers.inMemory().clientEndpoint() + " ";
-            String line = "\"$0\" put k \"$(printf '\\303\\251\\377?')\"" + endpoints + "&& \"$0\" get k --hex"
-                    + endpoints + "&& \"$0\" get --prefix ''" + endpoints + "| true";
+            String endpoints = " --endpoints=" + servers.inMemory().clientEndpoint()
+                    + " --dial-timeout=90s --command-timeout=90s ";
+            String put = "\"$0\" put k \"$(printf '\\303\\251\\377?')\"" + endpoints;
+            if (!Files.exists(Path.of("/proc/self/cmdline"))) {
+                // Only /proc has the raw bytes of the arguments.
+                assertThat(run("sh", "-c", put, PROGRAM.toString()).output())
+                        .contains("pass values on standard input instead");
+                put = "printf '\\303\\251\\377?' | \"$0\" put k" + endpoints;
+            }
+            String line = put + "&& \"$0\" get k --hex" + endpoints + "&& \"$0\" get --prefix ''" + endpoints + "| true";
             assertThat(run("sh", "-c", line, PROGRAM.toString()).output())
                     .isEqualTo("OK\n\\x6b\n\\xc3\\xa9\\xff\\x3f\n");
         }

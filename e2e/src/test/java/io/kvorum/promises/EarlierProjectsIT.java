@@ -3,9 +3,11 @@ package io.kvorum.promises;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.docs.SeparateBuild;
+import io.kvorum.e2e.Http;
 import io.kvorum.promises.program.EmbeddedProgram;
 import io.kvorum.server.earlier.PackedDirectory;
 import io.kvorum.server.process.PackagedServer;
+import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -32,14 +34,26 @@ final class EarlierProjectsIT {
     }
 
     static Stream<Arguments> projects() {
+        return projectsFor("consensus", "storage", "service");
+    }
+
+    static Stream<Arguments> engineProjects() {
+        return projectsFor("consensus", "storage");
+    }
+
+    static Stream<Arguments> serviceProjects() {
+        return projectsFor("service");
+    }
+
+    private static Stream<Arguments> projectsFor(String... points) {
         return Release.all().stream()
-                .flatMap(release -> Stream.of("consensus", "storage")
+                .flatMap(release -> Stream.of(points)
                         .filter(point -> Files.exists(release.project(point)))
                         .map(point -> Arguments.of(release, point)));
     }
 
     @ParameterizedTest
-    @MethodSource("projects")
+    @MethodSource("engineProjects")
     void thePluginAsBuiltThenServes(Release release, String point) throws Exception {
         unpack(release.project(point));
         String settings = "wal=chronicle storage=mapdb " + point + "=mine plugin-dir="
@@ -50,13 +64,29 @@ final class EarlierProjectsIT {
     }
 
     @ParameterizedTest
+    @MethodSource("serviceProjects")
+    void theCompiledServiceRespondsToCalls(Release release, String point) throws IOException {
+        unpack(release.project(point));
+
+        try (ServerProcess server =
+                ServerProcess.in(project, "--services=mine", "--plugin-dir=" + project.resolve("target/plugins"))) {
+            String url = server.start().endpoint() + "/v3/counter/increment";
+            assertThat(Http.post(url, "{\"key\": \"visits\"}").body()).contains("\"value\":\"1\"");
+            assertThat(Http.post(url, "{\"key\": \"visits\"}").body()).contains("\"value\":\"2\"");
+        }
+    }
+
+    @ParameterizedTest
     @MethodSource("projects")
     void itsCompiledTestsPassAndItsSourcesCompile(Release release, String point) throws Exception {
         unpack(release.project(point));
 
-        assertThat(build.run(project, "surefire:test", THIS_RELEASE, "-Dseeds=1", "-DargLine=-XX:TieredStopAtLevel=1"))
-                .containsPattern("Tests run: [1-9].* in com.example.MyContractTest")
-                .containsPattern("Tests run: [1-9].* in com.example.MySimulationTest");
+        String output =
+                build.run(project, "surefire:test", THIS_RELEASE, "-Dseeds=1", "-DargLine=-XX:TieredStopAtLevel=1");
+        assertThat(output).containsPattern("Tests run: [1-9].* in com.example.MyContractTest");
+        if (!point.equals("service")) { // The service archetype generates no simulation test.
+            assertThat(output).containsPattern("Tests run: [1-9].* in com.example.MySimulationTest");
+        }
 
         Files.move(project.resolve("target"), project.resolve("built-then"));
         build.run(project, "test-compile", THIS_RELEASE);

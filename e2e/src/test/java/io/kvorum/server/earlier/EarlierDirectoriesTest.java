@@ -39,7 +39,9 @@ final class EarlierDirectoriesTest {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"083f581", "03758f01", "format-3", "2152e160", "value-files", "acb1cefb", "f8c6e45b"})
+    @ValueSource(
+            strings = {"083f581", "03758f01", "format-3", "2152e160", "value-files", "acb1cefb", "f8c6e45b", "4a5727c9"
+            })
     void itIsOpenedWhole(String release) throws IOException {
         try (InputStream packed = resource(release + ".zip")) {
             PackedDirectory.unpack(packed, home.resolve("data"));

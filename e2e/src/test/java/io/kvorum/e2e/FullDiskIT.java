@@ -18,11 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class FullDiskIT {
     /** The least that XFS wants, and some. */
-    private static final int DISK_MEBIBYTES = 320;
+    static final int DISK_MEBIBYTES = 320;
 
     private static final int ROOM_BYTES = 48 << 20;
-
-    private final Injected injected = new Injected();
 
     @TempDir
     Path directory;
@@ -48,22 +46,27 @@ final class FullDiskIT {
                                     "--wal-chronicle-segment-bytes=8388608")
                             .start();
                     GrpcClient client = new GrpcClient(server.endpoint())) {
-                int stored = fill(client);
-                injected.note("a disk that was full after " + stored + " puts");
-                assertThat(server.isAlive()).as(server.log()).isTrue();
-                checkReads(client, stored);
-                disk.makeRoom();
-                Await.until(server::log, () -> accepts(client));
-                checkReads(client, stored);
-                server.kill();
-                server.start();
-                try (GrpcClient again = new GrpcClient(server.endpoint())) {
-                    checkReads(again, stored);
-                    assertThat(again.get("healed").getCount()).isEqualTo(1);
-                }
-                injected.stateAll();
+                fillUseAndHeal(disk, server, client);
             }
         }
+    }
+
+    static void fillUseAndHeal(SmallDisk disk, ServerProcess server, GrpcClient client) {
+        Injected injected = new Injected();
+        int stored = fill(client);
+        injected.note("a disk that was full after " + stored + " puts");
+        assertThat(server.isAlive()).as(server.log()).isTrue();
+        checkReads(client, stored);
+        disk.makeRoom();
+        Await.until(server::log, () -> accepts(client));
+        checkReads(client, stored);
+        server.kill();
+        server.start();
+        try (GrpcClient again = new GrpcClient(server.endpoint())) {
+            checkReads(again, stored);
+            assertThat(again.get("healed").getCount()).isEqualTo(1);
+        }
+        injected.stateAll();
     }
 
     /** Puts until the disk is full; gives how many were acknowledged. */

@@ -12,23 +12,51 @@ permissions:
   contents: read
 
 jobs:
-  ci:
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.plan.outputs.parts }}
+      seed: ${{ steps.plan.outputs.seed }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: List the groups, and choose a new seed at night or on request
+        id: plan
+        shell: bash
+        run: |
+          parts=$(.ci/suites groups | jq -Rnc '["common", inputs]')
+          echo "parts=$parts" >> "$GITHUB_OUTPUT"
+          case $GITHUB_EVENT_NAME in
+            schedule | workflow_dispatch) echo "seed=$((RANDOM << 15 | RANDOM | 1))" >> "$GITHUB_OUTPUT" ;;
+          esac
+
+  linux:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.plan.outputs.parts) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     # .ci/run installs Debian's packages, and its tests mount file systems and create network namespaces as root.
     container:
       image: debian:12
       options: --privileged --init
+      # The tests' data. Some tests mount an overlay, whose upper layer cannot be on the container's own overlay.
+      volumes:
+        - /tmp
     steps:
       - name: Install the build tools
         run: |
           apt-get update
           apt-get install -y --no-install-recommends \
-            bzip2 ca-certificates curl git iproute2 maven procps python3-venv unzip xz-utils
+            bzip2 ca-certificates curl git iproute2 maven procps python3-venv unzip xz-utils zstd
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          fetch-depth: 0 # The number of commits selects the gate's second suite.
+          fetch-depth: 0 # The last release is built from the history.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -42,17 +70,32 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - name: Run the gate for a change, and all suites at night or on request
+      - uses: actions/cache@v4
+        with:
+          # An exclusion works only at the depth of the other pattern.
+          path: |
+            /root/.m2/repository/*/*
+            !/root/.m2/repository/io/kvorum
+          key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ matrix.part }}-
+      - name: Run the common steps or a group of suites
         env:
-          SUITES: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
+          PART: ${{ matrix.part }}
+          KVORUM_SEED: ${{ needs.plan.outputs.seed }}
         # The runner changes HOME, but Maven keeps its repository in the user's real home directory.
         run: |
           export HOME=/root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          .ci/run $SUITES
+          .ci/run "$PART"
 
-  macos:
-    runs-on: macos-15
+  quick-tier:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {os: macos-15, java: 17}
+          - {os: ubuntu-24.04, java: 27} # The newest JDK.
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
@@ -61,6 +104,28 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: mvn -B -ntp verify
+
+  vulnerabilities:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
           java-version: 17
-      - name: Run the quick tier
-        run: mvn -B -ntp verify
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Check the libraries for known vulnerabilities
+        run: |
+          source .ci/programs
+          provide osv-scanner
+          .ci/advisories

@@ -43,7 +43,8 @@ final class LauncherTest {
 
     @Test
     void theHeapIsHalfOfTheMemoryUnlessXmxIsSet() throws Exception {
-        long memory = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        long memory =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         String flags = launch(0, "");
         long heap = Long.parseLong(flags.replaceFirst("(?s).*-XX:MaxHeapSize=(\\d+).*", "$1"));
 

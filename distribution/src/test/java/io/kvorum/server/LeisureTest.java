@@ -32,7 +32,11 @@ class LeisureTest {
     @Test
     void requestsThatReachNoLaneCountAsWork() {
         int reads = 2_000;
-        try (Kvorum server = Kvorum.embedded().clientOptions(TestTimeouts::extend).inMemory().port(0).start()) {
+        try (Kvorum server = Kvorum.embedded()
+                .clientOptions(TestTimeouts::extend)
+                .inMemory()
+                .port(0)
+                .start()) {
             Leisure member = new Leisure(server.node()::busyNanoseconds, () -> now);
             RangeRequest read = RangeRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("key"))

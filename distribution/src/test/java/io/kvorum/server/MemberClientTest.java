@@ -46,7 +46,8 @@ final class MemberClientTest {
         try (Kvorum server = builder.start()) {
             assertThatThrownBy(server::client).hasMessageContainingAll("only with TLS", "clientOptions");
         }
-        builder.clientOptions(client -> TestTimeouts.extend(client).tls(TlsOptions.usual().withoutVerification()));
+        builder.clientOptions(
+                client -> TestTimeouts.extend(client).tls(TlsOptions.usual().withoutVerification()));
         try (Kvorum server = builder.start()) {
             assertThat(server.client().put("key", "value")).isEqualTo(2);
         }
@@ -54,7 +55,8 @@ final class MemberClientTest {
 
     @Test
     void logsInOnceAuthenticationIsEnabled() {
-        builder.setting("bcrypt-cost", "4").clientOptions(client -> TestTimeouts.extend(client).user("root", "secret"));
+        builder.setting("bcrypt-cost", "4")
+                .clientOptions(client -> TestTimeouts.extend(client).user("root", "secret"));
         try (Kvorum server = builder.start()) {
             EtcdClient client = server.client();
             client.auth()

@@ -252,8 +252,7 @@ final class EveryCall {
         assertThat(catchThrowableOfType(EtcdException.class, () -> client.put("a", "1"))
                         .is(ErrorCode.USER_EMPTY))
                 .isTrue();
-        try (EtcdClient admin =
-                TestClients.to(endpoint).user("root", "secret").build()) {
+        try (EtcdClient admin = TestClients.to(endpoint).user("root", "secret").build()) {
             admin.put("a", "1");
             roles(admin);
             admin.auth().authDisable(AuthDisableRequest.getDefaultInstance());
@@ -284,8 +283,7 @@ final class EveryCall {
                         .setName("alice")
                         .setPassword("wonder")
                         .build());
-        try (EtcdClient alice =
-                TestClients.to(endpoint).user("alice", "wonder").build()) {
+        try (EtcdClient alice = TestClients.to(endpoint).user("alice", "wonder").build()) {
             assertThat(alice.get("a")).contains("1");
             assertThat(catchThrowableOfType(EtcdException.class, () -> alice.put("a", "2"))
                             .is(ErrorCode.PERMISSION_DENIED))

@@ -59,7 +59,8 @@ final class LauncherIT {
                         .contains("pass values on standard input instead");
                 put = "printf '\\303\\251\\377?' | \"$0\" put k" + endpoints;
             }
-            String line = put + "&& \"$0\" get k --hex" + endpoints + "&& \"$0\" get --prefix ''" + endpoints + "| true";
+            String line =
+                    put + "&& \"$0\" get k --hex" + endpoints + "&& \"$0\" get --prefix ''" + endpoints + "| true";
             assertThat(run("sh", "-c", line, PROGRAM.toString()).output())
                     .isEqualTo("OK\n\\x6b\n\\xc3\\xa9\\xff\\x3f\n");
         }

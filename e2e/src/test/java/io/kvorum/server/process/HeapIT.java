@@ -42,9 +42,7 @@ final class HeapIT {
         Path collections = directory.resolve("collections.log");
         try (ServerProcess server = ServerProcess.packagedIn(PACKAGED, directory)
                         .variable("JAVA_HOME", System.getProperty("java.home"))
-                        .variable(
-                                "KVORUM_JAVA_OPTS",
-                                "-Xmx2g -XX:TieredStopAtLevel=1 -Xlog:gc:file=" + collections)
+                        .variable("KVORUM_JAVA_OPTS", "-Xmx2g -XX:TieredStopAtLevel=1 -Xlog:gc:file=" + collections)
                         .variable("KVORUM_WARM_UP", "0s")
                         .start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {

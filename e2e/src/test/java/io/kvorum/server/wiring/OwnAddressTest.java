@@ -73,7 +73,8 @@ final class OwnAddressTest {
         try (Node other = start("b", "127.0.0.3");
                 Node one = first.get(START_SECONDS, TimeUnit.SECONDS);
                 EtcdClient toOne = TestClients.forClusterMember(one.clientUrls().get(0));
-                EtcdClient toOther = TestClients.forClusterMember(other.clientUrls().get(0))) {
+                EtcdClient toOther =
+                        TestClients.forClusterMember(other.clientUrls().get(0))) {
             toOne.put("from", "one");
             assertThat(toOther.get("from")).contains("one");
         }

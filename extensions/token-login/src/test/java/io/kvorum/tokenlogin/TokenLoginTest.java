@@ -283,7 +283,8 @@ final class TokenLoginTest {
         assertThat(verify(login, issuer.token())).isPresent();
 
         String url = settings.build().get(TokenLoginFactory.JWKS);
-        assertThatThrownBy(JwksSource.of(url, "", "", LocalIssuer.TIMEOUT)::read).hasMessageContainingAll("401", "jwks-token-file");
+        assertThatThrownBy(JwksSource.of(url, "", "", LocalIssuer.TIMEOUT)::read)
+                .hasMessageContainingAll("401", "jwks-token-file");
         Files.writeString(file, "two\nsecrets");
         assertThatThrownBy(JwksSource.of(url, "", file.toString(), LocalIssuer.TIMEOUT)::read)
                 .hasMessageContaining("exactly one token")

@@ -133,8 +133,7 @@ final class RunningDamageTest {
     @Test
     void sto8_aPageThatIsChangedOrRebuiltGetsNoFreshChecksumOverItsDamage() throws IOException {
         overwriteEveryPage(1);
-        assertThatThrownBy(() -> await(storage.defragment()))
-                .hasCauseInstanceOf(StorageCorruptionException.class);
+        assertThatThrownBy(() -> await(storage.defragment())).hasCauseInstanceOf(StorageCorruptionException.class);
         assertThatThrownBy(() ->
                         storage.apply(new WriteBatch().delete(RecordedBatches.ROWS, StorageMeasurement.key(ROWS / 2))))
                 .isInstanceOf(StorageCorruptionException.class);

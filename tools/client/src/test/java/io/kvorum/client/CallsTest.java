@@ -172,7 +172,8 @@ class CallsTest {
 
         first.on("Put", call -> call.leave(0));
         // The first client avoids the member until a probe has succeeded.
-        try (EtcdClient fresh = TestClients.to(first.endpoint(), second.endpoint()).build()) {
+        try (EtcdClient fresh =
+                TestClients.to(first.endpoint(), second.endpoint()).build()) {
             assertThat(fresh.put("a", "2")).isEqualTo(7);
             assertThat(first.count("Put")).isEqualTo(2);
             assertThat(fresh.put("a", "3")).isEqualTo(7);

@@ -188,8 +188,8 @@ class FailoverTest {
                     LeaseKeepAliveResponse.newBuilder().setID(1).setTTL(600).build());
             renewed.complete(null);
         });
-        try (KeptLease lease = client.keep(Duration.ofSeconds(600))) {
-            CompletableFuture.anyOf(clock.runFor(Duration.ofSeconds(300)), lease.lost())
+        try (KeptLease lease = client.keep(Duration.ofMinutes(10))) {
+            CompletableFuture.anyOf(clock.runFor(Duration.ofMinutes(5)), lease.lost())
                     .join();
         }
         assertThat(renewed).isDone();

@@ -23,7 +23,8 @@ final class GuardedLogContractTest extends ChronicleLogContractTest {
 
             @Override
             public long usableBytes(Path path) {
-                boolean segment = SegmentLayout.number(path.getFileName().toString()).isPresent();
+                boolean segment =
+                        SegmentLayout.number(path.getFileName().toString()).isPresent();
                 return segment && checks.merge(path, 1, Integer::sum) > CHECKS_WITH_ROOM ? 0 : super.usableBytes(path);
             }
         });

@@ -159,7 +159,8 @@ final class GuardedAppenderTest {
         for (int at = 0; file.getInt(at) != 0; ) {
             int length = DocumentFrame.length(file.getInt(at));
             if (!DocumentFrame.isMetadata(file.getInt(at))) {
-                documents.add(new String(file.array(), at + DocumentFrame.LENGTH_BYTES, length, StandardCharsets.UTF_8));
+                documents.add(
+                        new String(file.array(), at + DocumentFrame.LENGTH_BYTES, length, StandardCharsets.UTF_8));
             }
             at = (int) DocumentFrame.next(at, length);
         }

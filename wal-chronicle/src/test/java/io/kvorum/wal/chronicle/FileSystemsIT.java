@@ -85,10 +85,7 @@ final class FileSystemsIT {
         }
     }
 
-    /**
-     * Each of the two guards must suffice where the other is blind: the check of the free space between two syncs, and the system calls
-     * when the free space does not show the shortage, as with a user's quota.
-     */
+    /** System calls must find the shortage where the free space does not show it, as with a user's quota. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void wal8_aMappedWriteNeverMeetsSharedBlocksOnAFullDisk(boolean shortageIsHidden) throws Exception {
@@ -98,9 +95,6 @@ final class FileSystemsIT {
             // FaultyVolume reports unlimited free space.
             try (TestLog log = TestLog.open(directory, shortageIsHidden ? new FaultyVolume() : Volume.local())) {
                 log.append("x".repeat(20_000)).sync().append("second");
-                if (shortageIsHidden) {
-                    log.sync();
-                }
                 assertThat(reflinkLog(disk)).isTrue();
                 disk.fill();
                 last = appendUntilFull(log.log());

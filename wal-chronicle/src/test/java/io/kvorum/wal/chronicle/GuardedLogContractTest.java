@@ -4,17 +4,13 @@ import io.kvorum.spi.config.Config;
 import io.kvorum.spi.volume.VolumeDecorator;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
-/** The same rules where Chronicle begins each segment, and system calls take over after a few records because space is low. */
+/** The same rules with guarded mapped writes. In every second segment, system calls take over from Chronicle because space is low. */
 final class GuardedLogContractTest extends ChronicleLogContractTest {
-    private static final int CHECKS_WITH_ROOM = 4;
-
     @Override
     protected WalFactory factory() {
-        Map<Path, Integer> checks = new ConcurrentHashMap<>();
         return LogKind.CHRONICLE.factory(volume -> new VolumeDecorator(volume) {
             @Override
             public boolean overwritesInPlace(Path directory) {
@@ -23,9 +19,9 @@ final class GuardedLogContractTest extends ChronicleLogContractTest {
 
             @Override
             public long usableBytes(Path path) {
-                boolean segment =
-                        SegmentLayout.number(path.getFileName().toString()).isPresent();
-                return segment && checks.merge(path, 1, Integer::sum) > CHECKS_WITH_ROOM ? 0 : super.usableBytes(path);
+                long segment =
+                        SegmentLayout.number(path.getFileName().toString()).orElse(1);
+                return segment % 2 == 0 && Files.exists(SegmentLayout.file(path)) ? 0 : super.usableBytes(path);
             }
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalFailedException;
 import io.kvorum.spi.wal.WriteAheadLog;
@@ -14,13 +15,14 @@ import io.kvorum.tck.sim.Simulation;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mapped write on XFS fails despite the guards: a reflink copy and an undetected shortage arrive between two syncs. */
+/** A mapped write on XFS fails despite the guards: a reflink copy and an undetected shortage arrive between two checks. */
 final class MappedWriteIT {
     private static final int RECORDS = 40_000;
 
@@ -60,8 +62,7 @@ final class MappedWriteIT {
     /** Writes records, and one more when its input is closed. Argument: the log's directory. */
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[0]);
-        // FaultyVolume reports unlimited free space.
-        WalFactory factory = LogKind.CHRONICLE.factory(local -> new FaultyVolume());
+        WalFactory factory = LogKind.CHRONICLE.factory(local -> new UndetectedShortage());
         Config config = Config.builder(factory.configKeys()).build();
         // Its lanes never run, so no background work frees or takes space.
         NodeRuntime runtime = new SimulatedRuntime(new Simulation(1), "writer", directory);
@@ -82,6 +83,17 @@ final class MappedWriteIT {
         } catch (WalFailedException | InternalError failure) {
             failure.printStackTrace(System.out);
             Runtime.getRuntime().halt(1);
+        }
+    }
+
+    /** Reports unlimited free space, and skips the rewrites of a first byte with which the guard reserves pages. */
+    private static final class UndetectedShortage extends FaultyVolume {
+        @Override
+        protected synchronized void write(Path path, VolumeFile file, ByteBuffer source, long position)
+                throws IOException {
+            if (position != 0 || source.remaining() != 1) {
+                file.write(source, position);
+            }
         }
     }
 }

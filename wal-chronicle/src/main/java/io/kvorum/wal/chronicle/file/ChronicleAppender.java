@@ -5,7 +5,6 @@ import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -34,14 +33,12 @@ final class ChronicleAppender implements SegmentAppender {
     private final ExcerptAppender appender;
     private final NextPages pages;
     private final Path directory;
-    private final boolean verifies;
     private long end;
     private byte lastByte;
     private volatile boolean flushed;
 
-    ChronicleAppender(Volume files, Path directory, long segmentBytes, boolean verifies) {
+    ChronicleAppender(Volume files, Path directory, long segmentBytes) {
         this.directory = directory;
-        this.verifies = verifies;
         ChronicleWarnings.suppress();
         pages = new NextPages(files, SegmentLayout.file(directory), segmentBytes);
         queue = SingleChronicleQueueBuilder.binary(directory)
@@ -75,9 +72,6 @@ final class ChronicleAppender implements SegmentAppender {
             if (previousEnd == 0) {
                 restrictPermissions();
             }
-            if (verifies) {
-                verify(previousEnd, position, Bytes.wrap(head, headOffset, headLength), payload);
-            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -103,29 +97,6 @@ final class ChronicleAppender implements SegmentAppender {
             if (view != null) {
                 view.setPermissions(PosixFilePermissions.fromString("rw-------"));
             }
-        }
-    }
-
-    /**
-     * The JVM may skip a failed write to mapped memory and throw {@link InternalError} only later, when another thread could already have
-     * acknowledged the record. So this checks that recovery would get from the previous record to an intact new one.
-     */
-    private void verify(long previousEnd, long position, Bytes head, Bytes... payload) throws IOException {
-        long start = DocumentFrame.aligned(previousEnd);
-        ByteBuffer stored = ByteBuffer.allocate((int) (end - start)).order(ByteOrder.LITTLE_ENDIAN);
-        pages.file().read(stored, start);
-        int frame = 0;
-        while (DocumentFrame.isMetadata(stored.getInt(frame)) && DocumentFrame.isComplete(stored.getInt(frame))) {
-            frame = (int) DocumentFrame.next(frame, DocumentFrame.length(stored.getInt(frame)));
-        }
-        ByteBuffer expected = ByteBuffer.allocate((int) (end - position)).put(head.toByteBuffer());
-        for (Bytes part : payload) {
-            expected.put(part.toByteBuffer());
-        }
-        int word = stored.position(frame).getInt();
-        if (!DocumentFrame.isComplete(word) || word < expected.capacity() || !stored.equals(expected.flip())) {
-            throw new IOException(
-                    "a write to mapped memory did not reach " + directory + "; check the free disk space");
         }
     }
 

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,8 +18,9 @@ import org.slf4j.LoggerFactory;
  * mapped memory that finds no space is fatal, whereas a system call returns an error. So when space gets low, a {@link ChannelAppender}
  * writes the rest of the segment.
  *
- * <p>The free space is checked before each record. It does not reflect all quotas, so after each flush the pages that Chronicle updates
- * are also rewritten with system calls, which reserves their space. {@link ChronicleAppender} does that for the pages of the records.
+ * <p>The free space does not reflect all quotas, so each check also rewrites the pages that Chronicle updates with system calls, which
+ * reserves their space. {@link ChronicleAppender} does that for the pages of the records. A flush reads back what Chronicle has written, in
+ * case a write has failed nevertheless.
  */
 final class GuardedAppender implements SegmentAppender {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedAppender.class);
@@ -25,22 +28,31 @@ final class GuardedAppender implements SegmentAppender {
     /** Far more than the pages of one append can need, because other processes may take space between the check and the write. */
     private static final long FREE_BYTES_MIN = 64L << 20;
 
+    /** No mapped write relies on an older check. Checking before every record would cost more than the mapped write itself. */
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final Volume files;
     private final Path directory;
     private final SegmentAppender mapped;
     private final FirstPage header;
     private final FirstPage table;
+    private final LongSupplier nanoTime;
+
+    // Guarded by this: the writer appends, and a thread that syncs or reads flushes first
+    private final ReadBack readBack = new ReadBack();
     private SegmentAppender current;
-    private volatile boolean flushed;
+    private long checkedAt;
 
     /** @param mapped has not appended yet */
-    GuardedAppender(Volume files, Path directory, SegmentAppender mapped) {
+    GuardedAppender(Volume files, Path directory, SegmentAppender mapped, LongSupplier nanoTime) {
         this.files = files;
         this.directory = directory;
         this.mapped = mapped;
         this.header = new FirstPage(SegmentLayout.file(directory));
         this.table = new FirstPage(directory.resolve(SegmentLayout.CHRONICLE_TABLE));
+        this.nanoTime = nanoTime;
         this.current = mapped;
+        this.checkedAt = nanoTime.getAsLong() - CHECK_NANOS;
     }
 
     /** Whether the disk has enough free space for mapped writes to a segment. Logs it if not. */
@@ -57,17 +69,20 @@ final class GuardedAppender implements SegmentAppender {
     }
 
     @Override
-    public long append(byte[] head, int headOffset, int headLength, Bytes... payload) throws VolumeFullException {
-        long end = current.end();
-        // Chronicle creates the file with the first document, so nothing can take over before that.
-        if (current == mapped && end != 0) {
+    public synchronized long append(byte[] head, int headOffset, int headLength, Bytes... payload)
+            throws VolumeFullException {
+        if (current == mapped) {
+            long end = mapped.end();
+            // Chronicle creates the file with the first document, so nothing can take over before that.
+            boolean first = end == 0;
             try {
-                if (hasRoom(files, directory)) {
-                    reservePages();
-                    return mapped.append(head, headOffset, headLength, payload);
+                if (first || checkSpace()) {
+                    long position = mapped.append(head, headOffset, headLength, payload);
+                    readBack.expect(position, head, headOffset, headLength, payload);
+                    return position;
                 }
             } catch (UncheckedIOException failure) {
-                if (!(failure.getCause() instanceof VolumeFullException full)) {
+                if (first || !(failure.getCause() instanceof VolumeFullException full)) {
                     throw failure;
                 }
                 logBypass(directory, full.getMessage());
@@ -77,29 +92,37 @@ final class GuardedAppender implements SegmentAppender {
         return current.append(head, headOffset, headLength, payload);
     }
 
-    private void reservePages() {
-        if (flushed) {
-            flushed = false;
+    private boolean checkSpace() {
+        long now = nanoTime.getAsLong();
+        if (now - checkedAt >= CHECK_NANOS) {
+            if (!hasRoom(files, directory)) {
+                return false;
+            }
             header.rewrite();
             table.rewrite();
+            checkedAt = now;
         }
+        return true;
     }
 
     /** Neither appender buffers anything. */
     @Override
-    public void flush() throws IOException {
-        flushed = true;
+    public synchronized void flush() throws IOException {
         mapped.flush();
+        if (readBack.isPending() && !readBack.verify(header.file())) {
+            throw new IOException(
+                    "a write to mapped memory did not reach " + directory + "; check the free disk space");
+        }
     }
 
     @Override
-    public long end() {
+    public synchronized long end() {
         return current.end();
     }
 
     /** The second appender has no file of its own. */
     @Override
-    public void close() {
+    public synchronized void close() {
         try (mapped;
                 header;
                 table) {}

@@ -12,7 +12,7 @@ public enum Writing {
 
     /**
      * For file systems on which a mapped write can run out of space: like {@link #MAPPED} while the disk has room, and like {@link #EACH}
-     * otherwise. Each mapped record is read back.
+     * otherwise. Mapped records are read back before a sync.
      */
     GUARDED,
 
@@ -39,7 +39,7 @@ public enum Writing {
         } finally {
             files.delete(trial);
         }
-        SegmentAppender mapped = new ChronicleAppender(files, directory, segmentBytes, this == GUARDED);
-        return this == GUARDED ? new GuardedAppender(files, directory, mapped) : mapped;
+        SegmentAppender mapped = new ChronicleAppender(files, directory, segmentBytes);
+        return this == GUARDED ? new GuardedAppender(files, directory, mapped, System::nanoTime) : mapped;
     }
 }

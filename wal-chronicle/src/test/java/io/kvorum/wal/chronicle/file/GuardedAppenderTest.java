@@ -28,11 +28,13 @@ final class GuardedAppenderTest {
     private static final int SEGMENT_BYTES = 1 << 20;
     private static final int PAGE_BYTES = 4096;
     private static final long LOW_BYTES = 32 << 20;
+    private static final long CHECK_NANOS = 10_000_000;
 
     @TempDir
     Path directory;
 
     private final List<String> appended = new ArrayList<>();
+    private long now;
     private BiPredicate<Path, Long> overQuota = (path, position) -> false;
     private final FaultyVolume files = new FaultyVolume() {
         @Override
@@ -50,6 +52,9 @@ final class GuardedAppenderTest {
         try (SegmentAppender appender = prepare()) {
             assertThat(isMapped(appender, "odd")).isTrue();
             files.setFreeBytes(LOW_BYTES);
+            now += CHECK_NANOS - 1;
+            assertThat(isMapped(appender, "before the next check")).isTrue();
+            now++;
             assertThat(isMapped(appender, "while space is low")).isFalse();
             files.setFreeBytes(Long.MAX_VALUE);
             assertThat(isMapped(appender, "afterwards")).isFalse();
@@ -60,7 +65,7 @@ final class GuardedAppenderTest {
     @Test
     void aSegmentThatIsPreparedWhileSpaceIsLowIsNeverMapped() throws IOException {
         files.setFreeBytes(LOW_BYTES);
-        try (SegmentAppender appender = prepare()) {
+        try (SegmentAppender appender = prepare(Writing.GUARDED.appender(files, directory, SEGMENT_BYTES))) {
             append(appender, "record");
         }
         assertThat(directory.resolve(SegmentLayout.CHRONICLE_TABLE)).doesNotExist();
@@ -72,7 +77,7 @@ final class GuardedAppenderTest {
     void aFirstPageThatCannotBeReservedIsNotWrittenThroughTheMapping(String name) throws IOException {
         try (SegmentAppender appender = prepare()) {
             append(appender, "x".repeat(2 * PAGE_BYTES));
-            appender.flush();
+            now += CHECK_NANOS;
             overQuota = (path, position) -> path.endsWith(name) && position < PAGE_BYTES;
             assertThat(isMapped(appender, "over the quota")).isFalse();
         }
@@ -106,6 +111,22 @@ final class GuardedAppenderTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 70_000, 100_004})
+    void aByteThatDidNotReachTheFileFailsEveryFlush(int beforeEnd) throws IOException {
+        try (SegmentAppender appender = prepare();
+                VolumeFile file = files.open(SegmentLayout.file(directory), Volume.Mode.WRITE)) {
+            append(appender, "odd");
+            append(appender, "x".repeat(70_001));
+            appender.flush();
+            append(appender, "y".repeat(100_000));
+            file.write(ByteBuffer.allocate(1), appender.end() - beforeEnd);
+
+            assertThatThrownBy(appender::flush).hasMessageContaining("did not reach");
+            assertThatThrownBy(appender::flush).hasMessageContaining("did not reach");
+        }
+    }
+
     /** The guard reserves only these pages, so a release of Chronicle that writes to others needs a new guard. */
     @Test
     void chronicleChangesOnlyTheFirstPagesAndThoseOfTheRecords() throws IOException {
@@ -126,7 +147,11 @@ final class GuardedAppenderTest {
     }
 
     private SegmentAppender prepare() throws IOException {
-        SegmentAppender appender = Writing.GUARDED.appender(files, directory, SEGMENT_BYTES);
+        SegmentAppender mapped = Writing.MAPPED.appender(files, directory, SEGMENT_BYTES);
+        return prepare(new GuardedAppender(files, directory, mapped, () -> now));
+    }
+
+    private SegmentAppender prepare(SegmentAppender appender) throws IOException {
         append(appender, "identity");
         appender.flush();
         try (VolumeFile file = files.open(SegmentLayout.file(directory), Volume.Mode.WRITE)) {

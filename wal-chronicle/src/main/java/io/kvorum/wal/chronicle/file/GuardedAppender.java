@@ -60,12 +60,16 @@ final class GuardedAppender implements SegmentAppender {
         if (files.usableBytes(directory) >= FREE_BYTES_MIN) {
             return true;
         }
-        logBypass(directory, "less than " + (FREE_BYTES_MIN >> 20) + " MiB are free");
+        logBypass(directory, "less than " + (FREE_BYTES_MIN >> 20) + " MiB of disk space is free");
         return false;
     }
 
     private static void logBypass(Path directory, String reason) {
-        LOG.info("log segment {} uses system calls instead of Chronicle Queue: {}", directory, reason);
+        LOG.info(
+                "log segment {} uses system calls instead of Chronicle Queue: {};"
+                        + " segments that are prepared after space has returned use Chronicle Queue again",
+                directory,
+                reason);
     }
 
     @Override

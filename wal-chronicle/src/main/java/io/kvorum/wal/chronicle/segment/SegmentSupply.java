@@ -5,6 +5,7 @@ import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFullException;
 import io.kvorum.spi.volume.Volumes;
 import io.kvorum.spi.wal.SpaceState;
 import io.kvorum.spi.wal.WalFailedException;
@@ -236,7 +237,11 @@ public final class SegmentSupply implements AutoCloseable {
     private void failed(Throwable failure) {
         failures.increment();
         if (space.reportSegments(SpaceState.LOW)) {
-            LOG.warn("cannot prepare a log segment in {}; retrying until it succeeds", log, failure);
+            if (failure instanceof VolumeFullException) {
+                LOG.warn("cannot prepare a log segment: {}; free some space on that disk", failure.getMessage());
+            } else {
+                LOG.warn("cannot prepare a log segment in {}; retrying until it succeeds", log, failure);
+            }
         }
         synchronized (this) {
             if (retryPending || closed) {

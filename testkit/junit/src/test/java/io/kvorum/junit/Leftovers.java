@@ -44,10 +44,16 @@ final class Leftovers {
     /** Without the pools that JUnit and the JDK keep. */
     private List<String> newThreads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> !threads.contains(thread))
+                .filter(thread -> !threads.contains(thread) && !isBufferCleaner(thread))
                 .map(Thread::getName)
                 .filter(name -> !name.matches("ForkJoinPool.*|CompletableFutureDelayScheduler"))
                 .toList();
+    }
+
+    /** Java 27 starts this thread with the first direct buffer, and gives it no telling name. */
+    private static boolean isBufferCleaner(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().startsWith("java.nio.BufferCleaner"));
     }
 
     /** Only those of this JVM: another one may keep its own for any length of time. */

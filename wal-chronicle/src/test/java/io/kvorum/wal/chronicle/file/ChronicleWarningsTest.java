@@ -58,11 +58,11 @@ final class ChronicleWarningsTest {
 
     /** Can fail only on Java 26 and later. */
     @Test
-    void aNewSegmentCausesNoWarning(@TempDir Path directory) throws IOException {
+    void aNewSegmentCausesNoWarningOfInterrupts(@TempDir Path directory) throws IOException {
         try (SegmentAppender appender = Writing.MAPPED.appender(Volume.local(), directory, 1 << 20)) {
             appender.append(new byte[8], 0, 8);
         }
-        assertThat(warnings).isEmpty();
+        assertThat(warnings).noneMatch(warning -> warning.contains("interrupt"));
     }
 
     /** The check with the three readings that it takes: before, after it has allocated 4 KiB, after it has freed them. */

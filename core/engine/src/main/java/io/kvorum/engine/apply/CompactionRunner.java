@@ -118,7 +118,8 @@ final class CompactionRunner {
     }
 
     private void removeSome() {
-        meters.inIndex(() -> store.compactStep(batch, config.compaction().batch()));
+        meters.inIndex(() -> store.compactStep(
+                batch, config.compaction().batch(), config.limits().heapBytes()));
         if (batch.size() > 0) {
             meters.inStorage(() -> backend.apply(batch));
         }

@@ -8,11 +8,22 @@ package io.kvorum.engine.config;
  * @param quotaBytes size of the backend above which writes are refused (R306); {@link #NO_QUOTA} for none
  * @param rowCacheBytes memory for rows that are read or were just written; 0 switches the cache off
  * @param stateMemoryBytes heap for the key index, leases and users, above which writes that add to them are refused
+ * @param heapBytes the heap that the member may use: its memory budget, or else the JVM's maximum
  */
 public record Limits(
-        int requestBytesMax, int operationsMax, long quotaBytes, long rowCacheBytes, long stateMemoryBytes) {
+        int requestBytesMax,
+        int operationsMax,
+        long quotaBytes,
+        long rowCacheBytes,
+        long stateMemoryBytes,
+        long heapBytes) {
     /** No quota. */
     public static final long NO_QUOTA = Long.MAX_VALUE;
+
+    /** With buffers of their full size. */
+    public Limits(int requestBytesMax, int operationsMax, long quotaBytes, long rowCacheBytes, long stateMemoryBytes) {
+        this(requestBytesMax, operationsMax, quotaBytes, rowCacheBytes, stateMemoryBytes, Long.MAX_VALUE);
+    }
 
     /** Without a limit on the heap. */
     public Limits(int requestBytesMax, int operationsMax, long quotaBytes, long rowCacheBytes) {

@@ -59,7 +59,8 @@ public final class EngineSettings {
                         configuration.get(MemberSettings.MAX_TXN_OPS).intValue(),
                         quota < 0 ? Limits.NO_QUOTA : quota,
                         configuration.get(PartSettings.ROW_CACHE_BYTES),
-                        configuration.get(PartSettings.STATE_MEMORY_BYTES)),
+                        configuration.get(PartSettings.STATE_MEMORY_BYTES),
+                        PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES))),
                 new CompactionPace(
                         batch == 0 ? COMPACTION_BATCH_DEFAULT : (int) batch,
                         pause.isZero() ? COMPACTION_PAUSE_DEFAULT : pause,

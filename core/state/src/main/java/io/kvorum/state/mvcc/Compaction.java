@@ -151,7 +151,7 @@ final class Compaction {
      * @param published compaction revision that readers know
      * @return number of revisions removed
      */
-    int step(WriteBatch batch, long published, int revisionsMax) {
+    int step(WriteBatch batch, long published, int revisionsMax, long heapBytes) {
         if (finished >= published) {
             return 0;
         }
@@ -162,7 +162,7 @@ final class Compaction {
         if (!deleting) {
             int removalsMax = (int) Math.min(Integer.MAX_VALUE, (long) INDEX_REMOVALS_PER_ROW * revisionsMax);
             position = index.compact(position, new IndexCompactor(pass, removalsMax, obsolete::add));
-            if (position != null && !obsolete.isFull()) {
+            if (position != null && !obsolete.isFull(heapBytes)) {
                 bufferedBytes = obsolete.bytes();
                 return 0;
             }

@@ -307,18 +307,24 @@ public final class MvccStore implements History {
      * Apply lane, with nothing undrained.
      *
      * @param revisionsMax revisions to remove at most
+     * @param heapBytes the heap that the member may use, a part of which holds the revisions that are sorted
      * @return whether more is left
      */
-    public boolean compactStep(WriteBatch batch, int revisionsMax) {
+    public boolean compactStep(WriteBatch batch, int revisionsMax, long heapBytes) {
         dropClosedMoments();
         boolean isHeld = !held.isEmpty()
                 && compaction.target(publishedCompactRevision) > held.peek().compactRevision();
         if (isHeld || checkpoints.isWriting()) {
             return compaction.isPending();
         }
-        int removed = compaction.step(batch, publishedCompactRevision, revisionsMax);
+        int removed = compaction.step(batch, publishedCompactRevision, revisionsMax, heapBytes);
         metrics.compacted(removed);
         return compaction.isPending();
+    }
+
+    /** The same for a program that has the JVM's heap to itself. */
+    public boolean compactStep(WriteBatch batch, int revisionsMax) {
+        return compactStep(batch, revisionsMax, Runtime.getRuntime().maxMemory());
     }
 
     /**

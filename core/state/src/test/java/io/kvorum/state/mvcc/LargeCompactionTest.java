@@ -35,7 +35,7 @@ final class LargeCompactionTest {
         int sortedRuns = 1;
         while (compaction.isPending()) {
             WriteBatch batch = new WriteBatch();
-            int rows = compaction.step(batch, revision, 1_000);
+            int rows = compaction.step(batch, revision, 1_000, Long.MAX_VALUE);
             for (int i = 0; i < rows; i++) {
                 assertThat(batch.keyspace(i)).isSameAs(EngineRows.KEYS);
                 int write = (int) (RevisionBytes.main(batch.key(i)) / REVISION_GAP) - 1;
@@ -50,5 +50,26 @@ final class LargeCompactionTest {
 
         assertThat(sortedRuns).isEqualTo(2);
         assertThat(deleted.nextClearBit(0)).isEqualTo(KEYS * (VERSIONS - 1)).isEqualTo(deleted.length());
+    }
+
+    @Test
+    void theBufferFollowsTheHeap() {
+        long heap = 32 << 20;
+        KeyIndex index = new KeyIndex();
+        IndexEntry before = new IndexEntry();
+        for (int key = 0; key < KEYS; key++) {
+            index.put(("key" + key).getBytes(UTF_8), 2, key, before);
+            index.delete(("key" + key).getBytes(UTF_8), 3, key, before);
+        }
+        Compaction compaction = new Compaction(index);
+        compaction.schedule(3, 0);
+
+        int deleted = 0;
+        while (compaction.isPending()) {
+            deleted += compaction.step(new WriteBatch(), 3, 1_000, heap);
+            assertThat(compaction.bufferedBytes()).isLessThan(heap / 24);
+        }
+
+        assertThat(deleted).isEqualTo(KEYS);
     }
 }

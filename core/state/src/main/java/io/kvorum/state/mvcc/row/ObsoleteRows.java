@@ -11,8 +11,11 @@ import java.util.function.Consumer;
  * changes one page per row, and scatters the free space that later writes fill. One thread.
  */
 public final class ObsoleteRows {
-    /** Roughly the memory that the index has just released by removing the same revisions. */
+    /** A larger buffer would hardly save page writes. */
     private static final long BYTES_MAX = 64L << 20;
+
+    /** The index releases nothing while the keys of a large deletion remain in it, so the buffer needs room of its own. */
+    private static final int HEAP_PARTS = 32;
 
     /** Each bucket of 4,096 revisions is sorted separately, so that no single sort holds up writes. */
     private static final int BUCKET_SHIFT = 12;
@@ -43,9 +46,9 @@ public final class ObsoleteRows {
         rows++;
     }
 
-    /** Whether the rows should be taken before more are added. */
-    public boolean isFull() {
-        return bytes() >= BYTES_MAX;
+    /** Whether the rows should be taken before more are added, in a member that may use {@code heapBytes}. */
+    public boolean isFull(long heapBytes) {
+        return bytes() >= Math.min(BYTES_MAX, heapBytes / HEAP_PARTS);
     }
 
     /** An estimate of the heap that the rows take. */

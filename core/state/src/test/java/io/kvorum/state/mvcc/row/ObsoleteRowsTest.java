@@ -33,7 +33,7 @@ class ObsoleteRowsTest {
     @Test
     void sparseRevisionsCountTowardsTheLimit() {
         long added = 0;
-        while (!rows.isFull()) {
+        while (!rows.isFull(Long.MAX_VALUE)) {
             rows.add(added++ << 20, 0);
         }
         assertThat(added).isBetween(400_000L, 500_000L);

@@ -128,6 +128,24 @@ final class RedisExampleIT {
     }
 
     @Test
+    void lis7_commandsBeforeACloseAreExecuted() throws IOException {
+        StringBuilder commands = new StringBuilder("*3\r\n$4\r\nAUTH\r\n$4\r\nroot\r\n$6\r\nsecret\r\n");
+        for (int key = 100; key < 200; key++) {
+            commands.append("*3\r\n$3\r\nSET\r\n$3\r\n").append(key).append("\r\n$1\r\nv\r\n");
+        }
+        try (Socket socket = new Socket(HOST, port)) {
+            socket.getOutputStream().write(commands.toString().getBytes(ISO_8859_1));
+        }
+
+        try (Jedis jedis = logIn("root")) {
+            Await.until(() -> jedis.get("199") != null, SECONDS, "the last key");
+            for (int key = 100; key < 200; key++) {
+                assertThat(jedis.get(Integer.toString(key))).isEqualTo("v");
+            }
+        }
+    }
+
+    @Test
     void aSubscriberSeesAPutAndItsExpiry() {
         List<String> messages = new ArrayList<>();
         try (Jedis writer = logIn("root");

@@ -20,6 +20,8 @@ public final class ConnectionMemory extends ChannelDuplexHandler {
 
     private volatile ChannelHandlerContext context;
 
+    private volatile boolean hungUp;
+
     /** How often the socket was read; the event loop's. */
     private int reads;
 
@@ -47,6 +49,7 @@ public final class ConnectionMemory extends ChannelDuplexHandler {
 
     /** Any thread: closes the socket without a word, for clients that would not listen. */
     public void hangUp() {
+        hungUp = true;
         // From here the request does not meet the protocol's handlers, which would first wait for calls under way.
         context.close();
     }
@@ -54,6 +57,11 @@ public final class ConnectionMemory extends ChannelDuplexHandler {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+    }
+
+    /** Whether the server has called {@link #hangUp}. */
+    boolean isHungUp() {
+        return hungUp;
     }
 
     long awaited() {

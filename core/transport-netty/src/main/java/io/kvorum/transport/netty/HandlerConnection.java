@@ -18,11 +18,12 @@ import io.kvorum.spi.runtime.MemoryBudget;
 import io.kvorum.transport.netty.tls.ConnectionSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.FutureListener;
+import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -62,11 +63,14 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
     private final Set<ClientCall> calls = new HashSet<>();
     private final Map<ClientCall, Cancellable> limits = new HashMap<>();
     private final List<HandlerStream<?, ?>> streams = new ArrayList<>();
+    private final Promise<Void> ended;
     private ConnectionHandler handler;
     private Optional<String> token = Optional.empty();
     private Optional<KvorumException> closeReason = Optional.empty();
     private boolean closing;
     private boolean inputEnded;
+    private boolean socketClosed;
+    private boolean ending;
     private boolean responding;
     private boolean yielding;
 
@@ -88,6 +92,18 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         this.input = new HandlerInput(
                 new CallAccount(budget, ConnectionMemory.of(channel)), (int) Math.min(limit, Integer.MAX_VALUE));
         this.output = new HandlerOutput(channel, budget);
+        this.ended = channel.eventLoop().newPromise();
+    }
+
+    /** Completes once the socket is closed and the handler has no request left. Any thread. */
+    Future<Void> ended() {
+        return ended;
+    }
+
+    /** Closes the socket, cancels the calls and discards the remaining requests. Any thread. */
+    void abort() {
+        output.abort();
+        wakeUp();
     }
 
     void start(Function<Connection, ConnectionHandler> handlers) {
@@ -197,9 +213,9 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         } catch (RejectedExecutionException stopped) {
             return () -> {};
         }
-        ChannelFutureListener onClose = closed -> timer.cancel(false);
-        channel.closeFuture().addListener(onClose);
-        timer.addListener(done -> channel.closeFuture().removeListener(onClose));
+        FutureListener<Void> onEnd = done -> timer.cancel(false);
+        ended.addListener(onEnd);
+        timer.addListener(done -> ended.removeListener(onEnd));
         return () -> timer.cancel(false);
     }
 
@@ -215,6 +231,20 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         } finally {
             thread.setContextClassLoader(before);
         }
+        if (socketClosed && output.isClosed() && !ending) {
+            end();
+        }
+    }
+
+    private void end() {
+        ending = true;
+        if (handler != null) {
+            guard(handler::onClose);
+        }
+        calls.forEach(ClientCall::cancel);
+        streams.forEach(HandlerStream::cancel);
+        input.clear();
+        ended.setSuccess(null);
     }
 
     private void handle(Runnable event) {
@@ -236,8 +266,10 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         if (calls.isEmpty() && input.size() == 0) {
             input.clear(); // Until now, the buffer's reservation covered the request in progress.
         }
-        channel.config().setAutoRead(closing || acceptsRequest() || input.size() < READ_AHEAD_BYTES);
-        channel.flush();
+        if (channel.isActive()) {
+            channel.config().setAutoRead(closing || acceptsRequest() || input.size() < READ_AHEAD_BYTES);
+            channel.flush();
+        }
         streams.removeIf(HandlerStream::isCancelled);
         if (closing) {
             continueClosing();
@@ -326,13 +358,14 @@ final class HandlerConnection extends ChannelInboundHandlerAdapter implements Co
         }
     }
 
+    /** Netty's epoll transport closes a socket that the client has reset, so the handler must outlive it to meet LIS-7. */
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        if (handler != null) {
-            guard(handler::onClose);
+        socketClosed = true;
+        output.discard();
+        if (!output.isClosed()) {
+            endInput();
         }
-        calls.forEach(ClientCall::cancel);
-        streams.forEach(HandlerStream::cancel);
-        input.clear();
+        guard(() -> handle(() -> {}));
     }
 }

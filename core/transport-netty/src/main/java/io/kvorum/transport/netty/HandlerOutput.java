@@ -38,7 +38,7 @@ final class HandlerOutput {
      * @param reserved whether they replace a response for which a service has reserved memory
      */
     void write(byte[] bytes, boolean reserved) {
-        if (closed || broken) {
+        if (isClosed() || broken) {
             return;
         }
         int size = bytes.length;
@@ -63,8 +63,14 @@ final class HandlerOutput {
         return broken || channel.isWritable();
     }
 
+    /** Discards all further output. */
+    void discard() {
+        broken = true;
+    }
+
+    /** Whether the server has closed the connection. A reset by the client does not count. */
     boolean isClosed() {
-        return closed || !channel.isActive();
+        return closed || memory.isHungUp();
     }
 
     /** Closes the connection once the client has read the output, or after a timeout. */
@@ -72,7 +78,7 @@ final class HandlerOutput {
         if (isClosed()) {
             return;
         }
-        if (broken) {
+        if (broken || !channel.isActive()) {
             abort();
             return;
         }
@@ -86,8 +92,8 @@ final class HandlerOutput {
         channel.closeFuture().addListener(done -> timeout.cancel(false));
     }
 
+    /** Any thread. */
     void abort() {
-        closed = true;
         memory.hangUp();
     }
 }

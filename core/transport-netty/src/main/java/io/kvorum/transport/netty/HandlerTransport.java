@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -37,7 +39,7 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     private final Metrics.Counter failures;
     private final ProtocolGate gate = new ProtocolGate(this);
     private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final Set<HandlerConnection> connections = ConcurrentHashMap.newKeySet();
     private final List<String> boundUrls = new ArrayList<>();
     private volatile Services services;
     private volatile HandlerMetrics callMetrics;
@@ -125,15 +127,16 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
 
     @Override
     public void install(Channel channel, Runnable begin) {
-        // Added before the check, so that a concurrent drain or close cannot miss it.
-        connections.add(channel);
-        if (stopped) {
-            channel.close();
-            return;
-        }
         HandlerConnection connection =
                 new HandlerConnection(channel, context, services, callMetrics, pluginLoader, this::report);
         channel.pipeline().addLast(connection);
+        // Added before the check, so that a concurrent drain or close cannot miss it.
+        connections.add(connection);
+        connection.ended().addListener(ended -> connections.remove(connection));
+        if (stopped) {
+            connection.abort();
+            return;
+        }
         connection.start(handlers);
         begin.run();
         EarlyHalfClose.release(channel);
@@ -147,23 +150,24 @@ final class HandlerTransport implements ClientTransport, ClientProtocol {
     @Override
     public void drain(Duration limit) {
         stopAccepting();
-        connections.forEach(channel -> channel.eventLoop().execute(() -> {
-            HandlerConnection connection = channel.pipeline().get(HandlerConnection.class);
-            if (connection != null) {
-                connection.execute(connection::close);
-            }
-        }));
-        connections.newCloseFuture().awaitUninterruptibly(limit.toMillis());
+        connections.forEach(connection -> connection.execute(connection::close));
+        awaitConnections(limit);
         close();
     }
 
     @Override
     public void close() {
         stopAccepting();
-        for (Channel channel : connections) {
-            Optional.ofNullable(ConnectionMemory.of(channel)).ifPresent(ConnectionMemory::hangUp);
+        connections.forEach(HandlerConnection::abort);
+        awaitConnections(Duration.ofSeconds(1));
+    }
+
+    private void awaitConnections(Duration limit) {
+        long start = System.nanoTime();
+        for (HandlerConnection connection : connections) {
+            long left = TimeUnit.NANOSECONDS.convert(limit) - (System.nanoTime() - start);
+            connection.ended().awaitUninterruptibly(left, TimeUnit.NANOSECONDS);
         }
-        connections.newCloseFuture().awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
 
     private void stopAccepting() {

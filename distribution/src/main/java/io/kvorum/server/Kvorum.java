@@ -239,7 +239,7 @@ public final class Kvorum implements AutoCloseable {
             return this;
         }
 
-        /** Adds a plug-in that is not found on the class path by itself. */
+        /** Adds a plug-in. If the class path registers the same plug-in, this instance replaces that one. */
         public Builder plugin(KvorumPlugin plugin) {
             plugins.add(plugin);
             return this;
@@ -359,9 +359,8 @@ public final class Kvorum implements AutoCloseable {
         }
 
         private PluginRegistry registry(Optional<Path> folder) {
-            List<KvorumPlugin> all = new ArrayList<>(PluginLoader.load(Kvorum.class.getClassLoader(), folder));
-            all.addAll(plugins);
-            PluginRegistry registry = PluginRegistry.of(all);
+            PluginRegistry registry =
+                    PluginRegistry.of(PluginLoader.load(Kvorum.class.getClassLoader(), folder, plugins));
             // The audit log and tracing come with the server, so interceptors do not count.
             if (registry.parts().size() == registry.parts(Port.INTERCEPTOR).size()) {
                 throw new ComponentException("the class path has the server but no plug-ins: "

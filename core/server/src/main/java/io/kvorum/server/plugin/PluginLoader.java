@@ -43,6 +43,17 @@ public final class PluginLoader {
         return plugins;
     }
 
+    /** The plug-ins that are found, followed by {@code given}. A given one replaces the found instance with its class and name. */
+    public static List<KvorumPlugin> load(ClassLoader server, Optional<Path> folder, List<KvorumPlugin> given) {
+        List<KvorumPlugin> plugins = load(server, folder);
+        for (KvorumPlugin plugin : given) {
+            plugins.removeIf(found ->
+                    found.getClass() == plugin.getClass() && found.name().equals(plugin.name()));
+        }
+        plugins.addAll(given);
+        return plugins;
+    }
+
     /** Implements {@link ServiceLookup#find}. */
     static <T> List<T> find(Class<T> service, ClassLoader server, Optional<Path> folder) {
         List<T> found = new ArrayList<>(ServiceLookup.ofClassPath().find(service));

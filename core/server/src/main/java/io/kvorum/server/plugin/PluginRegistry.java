@@ -75,7 +75,7 @@ public final class PluginRegistry {
         if (other != null) {
             throw new ComponentException(
                     "the " + part.port().words() + " \"" + part.name() + "\" is provided by two plug-ins, "
-                            + other.plugin() + " and " + part.plugin() + "; remove one of them");
+                            + other.origin() + " and " + part.origin() + "; remove one of them");
         }
     }
 

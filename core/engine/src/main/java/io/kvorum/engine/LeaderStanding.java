@@ -11,6 +11,7 @@ import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.lease.LeaseAuthority;
 import io.kvorum.engine.read.ReadGate;
+import io.kvorum.formats.SuspendDetector;
 import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.runtime.Clock;
@@ -31,6 +32,7 @@ final class LeaderStanding implements LeaseAuthority {
     private final KnownLeader leader;
     private final Consensus consensus;
     private final Clock clock;
+    private final SuspendDetector suspends;
     private final long trustedNanoseconds;
     private final ReadGate confirmation;
     private final ReadGate application;
@@ -51,6 +53,7 @@ final class LeaderStanding implements LeaseAuthority {
         this.leader = leader;
         this.consensus = consensus;
         this.clock = clock;
+        this.suspends = new SuspendDetector(clock::nanoseconds, clock::wallMilliseconds);
         this.trustedNanoseconds = heartbeatInterval.toNanos() * HEARTBEATS_TRUSTED;
         this.confirmation = confirmation;
         this.application = application;
@@ -66,7 +69,11 @@ final class LeaderStanding implements LeaseAuthority {
         if (status.role() != ConsensusStatus.Role.LEADER) {
             return Standing.FOLLOWS;
         }
-        return clock.nanoseconds() - status.lastQuorumNanoseconds() < trustedNanoseconds
+        long confirmed = status.lastQuorumNanoseconds();
+        // A confirmation from before a suspend looks recent by the monotonic clock, but another member may lead by now.
+        SuspendDetector.Suspends seen = suspends.check();
+        boolean suspendedSince = seen.total() > 0 && confirmed - seen.noticedAt() <= 0;
+        return clock.nanoseconds() - confirmed < trustedNanoseconds && !suspendedSince
                 ? Standing.LEADS
                 : Standing.UNCONFIRMED;
     }

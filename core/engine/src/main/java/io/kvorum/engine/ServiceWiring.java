@@ -140,6 +140,7 @@ record ServiceWiring(
                 gate,
                 leaseGate,
                 core.proposals);
+        core.leaseClock.useAuthority(standing);
         LeaseAuthority authority = gate.readOnly().isPresent()
                 ? new ReadOnlyLeases(core.leases, gate.readOnly().get())
                 : peers.leases(

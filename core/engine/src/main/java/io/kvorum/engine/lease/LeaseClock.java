@@ -1,7 +1,6 @@
 package io.kvorum.engine.lease;
 
 import io.kvorum.engine.component.Component;
-import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.Metrics;
@@ -18,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * When leases end. Only a leader knows (R131): {@link #onLeading} gives every lease a deadline, {@link #onFollowing} drops them.
  *
- * <p>A renewal is one compare-and-swap on the caller's thread and wakes nobody; the lease lane meets the new deadline when
+ * <p>A renewal reads the {@link LeaseTime}, is one compare-and-swap on the caller's thread and wakes nobody; the lease lane meets the new deadline when
  * the old one has passed. Expiry claims a lease by the same operation, so of a renewal and an expiry exactly one wins.
  *
  * <p>Bounds: one entry per lease; one waiter per stream of renewals.
@@ -35,8 +34,7 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
         NOT_LEADING
     }
 
-    private final Clock clock;
-    private final long origin;
+    private final LeaseTime time;
     private final Lane lane;
     private final Signal news;
     private final LeaseDeadlines deadlines;
@@ -70,15 +68,19 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
             Duration requestTimeout,
             ExpiryProposer proposer,
             CheckpointProposer checkpoints) {
-        this.clock = runtime.clock();
-        this.origin = clock.nanoseconds();
+        this.time = new LeaseTime(runtime.clock());
         this.lane = runtime.lane("lease", LANE_CAPACITY, LaneKind.UPKEEP);
         this.news = lane.signal(this::work);
         this.deadlines = new LeaseDeadlines(
-                runtime, lane, this::now, electionTimeout, requestTimeout, proposer, new LeaseCheckpoints(checkpoints));
+                runtime, lane, time, electionTimeout, requestTimeout, proposer, new LeaseCheckpoints(checkpoints));
         this.renewed = runtime.metrics()
                 .counter(
                         "etcd_debugging_lease_renewed_total", "Lease renewals that this member handled as the leader.");
+    }
+
+    /** From now on, time in which the authority permits no renewals does not count against leases. */
+    public void useAuthority(LeaseAuthority authority) {
+        time.useAuthority(authority);
     }
 
     @Override
@@ -206,7 +208,7 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
     }
 
     private long now() {
-        return clock.nanoseconds() - origin;
+        return time.now();
     }
 
     static long nanoseconds(long seconds) {

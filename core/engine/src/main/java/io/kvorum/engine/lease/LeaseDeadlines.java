@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.function.LongSupplier;
 
 /**
  * The leader's list of deadlines and what follows from them. Lease lane only.
@@ -40,7 +39,7 @@ final class LeaseDeadlines {
 
     private final NodeRuntime runtime;
     private final Lane lane;
-    private final LongSupplier now;
+    private final LeaseTime leaseTime;
     private final long electionTimeout;
     private final long requestTimeout;
     private final ExpiryProposer proposer;
@@ -60,14 +59,14 @@ final class LeaseDeadlines {
     LeaseDeadlines(
             NodeRuntime runtime,
             Lane lane,
-            LongSupplier now,
+            LeaseTime leaseTime,
             Duration electionTimeout,
             Duration requestTimeout,
             ExpiryProposer proposer,
             LeaseCheckpoints checkpoints) {
         this.runtime = runtime;
         this.lane = lane;
-        this.now = now;
+        this.leaseTime = leaseTime;
         this.electionTimeout = electionTimeout.toNanos();
         this.requestTimeout = requestTimeout.toNanos();
         this.proposer = proposer;
@@ -83,7 +82,7 @@ final class LeaseDeadlines {
         if (term != 0 && !record.revoked()) {
             // Without a deadline if it was granted before this member led: then the first look gives it one.
             watch(record, Math.max(record.deadline(), 0));
-            checkpoints.add(record, now.getAsLong());
+            checkpoints.add(record, leaseTime.now());
         }
     }
 
@@ -98,8 +97,9 @@ final class LeaseDeadlines {
 
     void lead(long leadingTerm) {
         term = leadingTerm;
+        leaseTime.restart();
         List<TimedLease> living = new ArrayList<>(leases.size());
-        long time = now.getAsLong();
+        long time = leaseTime.now();
         for (TimedLease record : leases) {
             if (!record.revoked()) {
                 record.await(fullDeadline(record, time));
@@ -175,7 +175,12 @@ final class LeaseDeadlines {
             return;
         }
         scheduleScan();
-        long time = now.getAsLong();
+        if (heap.isEmpty()) {
+            leaseTime.onAvailable(); // without leases, there is no need to ask the quorum
+        } else {
+            leaseTime.probe();
+        }
+        long time = leaseTime.now();
         while (expired.size() < EXPIRED_PER_SCAN_MAX
                 && !heap.isEmpty()
                 && heap.peek().checkAt() <= time) {
@@ -209,7 +214,7 @@ final class LeaseDeadlines {
             return;
         }
         inFlight.removeIf(revocation -> revocation.record.revoked());
-        long time = now.getAsLong();
+        long time = leaseTime.now();
         for (int i = 0; i < inFlight.size(); i++) {
             if (time - inFlight.get(i).since >= requestTimeout) {
                 inFlight.set(i, propose(inFlight.get(i).record, time));

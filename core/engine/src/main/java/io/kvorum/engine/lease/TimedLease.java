@@ -30,7 +30,7 @@ public final class TimedLease extends LeaseRecord {
     /** Whether the log may hold a checkpoint that is not applied yet. */
     private volatile boolean checkpointing;
 
-    /** Nanoseconds since the clock's origin, never negative; or {@link #NONE}, or {@link #CLAIMED}. */
+    /** A {@link LeaseTime}, never negative; or {@link #NONE}, or {@link #CLAIMED}. */
     private volatile long deadline = NONE;
 
     /** The time by which the deadline heap orders this lease, and whether it is in that heap. Lease lane only. */

@@ -61,6 +61,7 @@ final class LeaseWorld implements LeaseAuthority {
         }
         runtime = new SimulatedRuntime(simulation, "n1." + lives++, Path.of("unused"));
         clock = new LeaseClock(runtime, ELECTION, REQUEST_TIMEOUT, this::proposeExpiry, this::proposeCheckpoints);
+        clock.useAuthority(this);
         table = new LeaseTable<>(runtime.metrics(), clock);
         Replacement stored = table.beginReplacement();
         stored.addAll(LeaseTable.LEASES, rows, Optional.empty());

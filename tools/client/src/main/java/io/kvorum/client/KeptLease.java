@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * A lease that the client renews after each third of its TTL, until it is closed or lost. Thread-safe.
  *
  * <p>The lease counts as lost at its <i>local deadline</i>: one TTL after its last successful renewal was sent, minus a safety margin of
- * a tenth of the TTL and at least 250 ms. The cluster cannot expire it before the margin has passed too.
+ * a tenth of the TTL and at least 250 ms. The cluster cannot expire it before the margin has passed too. Time in which this machine
+ * was suspended counts. If the deadline passed in that time, the lease gets one second for a renewal, unless it is seen dead first.
  */
 public final class KeptLease implements AutoCloseable {
     private static final long MARGIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(250);
@@ -34,6 +35,7 @@ public final class KeptLease implements AutoCloseable {
     // Guarded by this
     private @Nullable CompletableFuture<Void> timer;
     private boolean closed;
+    private boolean seenExpired;
 
     KeptLease(
             LeaseKeeper keeper,
@@ -64,12 +66,23 @@ public final class KeptLease implements AutoCloseable {
      * and members run at the same rate.
      */
     public boolean alive() {
-        return !lost.hasFired() && left() > 0;
+        return !remaining().isZero();
     }
 
     /** Returns the time until the local deadline, which each renewal moves; zero if the lease is not {@link #alive}. */
     public Duration remaining() {
-        return lost.hasFired() ? Duration.ZERO : Duration.ofNanos(Math.max(0, left()));
+        return lost.hasFired() ? Duration.ZERO : Duration.ofNanos(observeLeft());
+    }
+
+    private synchronized long observeLeft() {
+        long left = left();
+        seenExpired |= left <= 0;
+        return seenExpired ? 0 : left;
+    }
+
+    /** Nanoseconds in which a renewal can still save the lease. */
+    private synchronized long leftToRenew() {
+        return seenExpired ? 0 : keeper.renewalLimit(deadline) - keeper.now();
     }
 
     /**
@@ -120,8 +133,9 @@ public final class KeptLease implements AutoCloseable {
     /** Reports the loss if the deadline has passed, and otherwise checks again at the deadline. */
     void checkDeadline() {
         synchronized (this) {
-            if (!closed && left() > 0) {
-                timer = scheduler.after(left());
+            long left = leftToRenew();
+            if (!closed && left > 0) {
+                timer = scheduler.after(left);
                 timer.whenComplete((due, stopped) -> {
                     if (stopped == null) {
                         checkDeadline();
@@ -137,16 +151,23 @@ public final class KeptLease implements AutoCloseable {
 
     /** Moves the deadline. Returns false if it has already passed: a lease that was seen dead must not come alive again. */
     synchronized boolean extend(long newDeadline) {
-        if (left() <= 0) {
+        if (leftToRenew() <= 0) {
             return false;
         }
         boolean earlier = newDeadline - deadline < 0;
         deadline = newDeadline;
-        if (earlier && timer != null) {
-            timer.complete(null);
+        if (earlier) {
+            restartTimer();
         }
         renewedOrEnded.countDown();
         return true;
+    }
+
+    /** The deadline is nearer than it was when the timer started. */
+    synchronized void restartTimer() {
+        if (timer != null) {
+            timer.complete(null);
+        }
     }
 
     void awaitRenewal() {

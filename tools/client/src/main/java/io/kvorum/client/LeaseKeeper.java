@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class LeaseKeeper {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** Timers do not notice a suspend, so the clock is polled. Shorter than the safety margin of any lease. */
+    private static final long SUSPEND_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
     /** A member renews the leases of one stream one at a time, so a large batch is spread over several streams. */
     private static final int STREAMS_MAX = 8;
 
@@ -53,6 +56,7 @@ final class LeaseKeeper {
     // Guarded by this
     private final RenewalSchedule<KeptLease> schedule;
     private boolean running;
+    private boolean polling;
 
     LeaseKeeper(Calls calls, Scheduler scheduler) {
         this.calls = calls;
@@ -65,6 +69,10 @@ final class LeaseKeeper {
     /** The time of the {@link RenewalClock}, in nanoseconds. */
     long now() {
         return clock.nanoTime();
+    }
+
+    long renewalLimit(long deadline) {
+        return clock.renewalLimit(deadline);
     }
 
     /** @param sent {@link #now} before the grant or renewal was sent */
@@ -103,8 +111,30 @@ final class LeaseKeeper {
             calls.start("etcd-client leases", this::run);
             running = true;
         }
+        if (!polling) {
+            polling = true;
+            pollForSuspend(clock.suspendedNanos());
+        }
         schedule.put(lease, due, now() + lease.left());
         notifyAll();
+    }
+
+    private void pollForSuspend(long suspendedBefore) {
+        scheduler.after(SUSPEND_POLL_NANOS).thenRun(() -> {
+            long suspended = clock.suspendedNanos();
+            List<KeptLease> affected = List.of();
+            synchronized (this) {
+                polling = !schedule.isEmpty();
+                if (polling) {
+                    pollForSuspend(suspended);
+                }
+                if (suspended != suspendedBefore) {
+                    affected = schedule.all();
+                    notifyAll();
+                }
+            }
+            affected.forEach(KeptLease::restartTimer);
+        });
     }
 
     private synchronized void reschedule(KeptLease lease, long due) {

@@ -52,6 +52,10 @@ public final class RenewalSchedule<L> {
         return entries.containsKey(lease);
     }
 
+    public List<L> all() {
+        return List.copyOf(entries.keySet());
+    }
+
     public boolean isEmpty() {
         return entries.isEmpty();
     }

@@ -13,6 +13,7 @@ import io.kvorum.ctl.output.LeaseViews;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.Session;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,10 @@ final class KeepAlive implements Action {
             if (line.isOn("once")) {
                 once(id, session);
             } else {
-                untilLost(id, session, invocation);
+                boolean paused;
+                do {
+                    paused = untilLost(id, session, invocation);
+                } while (paused);
             }
         } catch (ServerFailure refused) {
             throw Session.failure(Failure.BAD_CONNECTION, refused);
@@ -54,7 +58,11 @@ final class KeepAlive implements Action {
         session.print(LeaseViews.renewed(response));
     }
 
-    private static void untilLost(long id, Session session, Invocation invocation) {
+    /**
+     * Returns true if this process was paused beyond the lease's deadline. The cluster may have been paused too, and then the lease
+     * still exists.
+     */
+    private static boolean untilLost(long id, Session session, Invocation invocation) {
         // Printing happens on this thread, so a blocked standard output cannot delay a renewal. Empty marks the end.
         BlockingQueue<Optional<LeaseKeepAliveResponse>> responses = new LinkedBlockingQueue<>();
         try (KeptLease lease = session.server().client().keep(id, response -> {
@@ -64,12 +72,20 @@ final class KeepAlive implements Action {
         })) {
             CompletableFuture<Void> lost = lease.lost().whenComplete((none, error) -> responses.add(Optional.empty()));
             Optional<LeaseKeepAliveResponse> next = responses.take();
+            Instant expiry = Instant.now();
             while (next.isPresent() && next.get().getTTL() > 0) {
+                if (lease.alive()) {
+                    expiry = Instant.now().plusSeconds(next.get().getTTL());
+                }
                 session.print(LeaseViews.renewed(next.get()));
                 invocation.out().flush();
                 next = responses.take();
             }
             lost.get();
+            // A running process reports the loss earlier, by the safety margin.
+            if (next.isEmpty() && Instant.now().isAfter(expiry)) {
+                return true;
+            }
             // etcdctl reports an outage longer than the TTL like an expiry.
             if (next.isEmpty() && !invocation.isExact()) {
                 throw new Failure(
@@ -90,5 +106,6 @@ final class KeepAlive implements Action {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 }

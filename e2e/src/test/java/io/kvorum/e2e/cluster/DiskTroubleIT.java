@@ -34,7 +34,6 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three real members with small heaps. Each disk of the first one fills up or hangs in turn, while it leads and while it follows. The
@@ -85,7 +84,14 @@ public class DiskTroubleIT {
     }
 
     @ParameterizedTest(name = "{0} disk, leader: {1}")
-    @CsvSource({"file log, true, log", "file log, false, log", "storage, true, storage", "storage, false, storage"})
+    @CsvSource({
+        "log, true, log",
+        "log, false, log",
+        "file log, true, log",
+        "file log, false, log",
+        "storage, true, storage",
+        "storage, false, storage"
+    })
     void aDiskHangs(String which, boolean leads, String owner) throws IOException {
         SmallDisk disk = prepare(which, leads);
         disk.setFrozen(true);
@@ -95,24 +101,6 @@ public class DiskTroubleIT {
                 return isStalled();
             });
             requireStallToBeReported("the member is stalled", "check the " + owner + "'s disk");
-            requireOthersToServe();
-        } finally {
-            disk.setFrozen(false);
-        }
-        awaitRecovery();
-    }
-
-    /** A write to the mapped file hangs in a page fault, which stops the whole JVM at its next safepoint, so probes get no reason. */
-    @ParameterizedTest(name = "leader: {0}")
-    @ValueSource(booleans = {true, false})
-    void theDiskOfAMappedLogHangs(boolean leads) throws IOException {
-        SmallDisk disk = prepare("log", leads);
-        disk.setFrozen(true);
-        try {
-            Await.until(victim::log, () -> {
-                tryPut();
-                return !respondsAsReady();
-            });
             requireOthersToServe();
         } finally {
             disk.setFrozen(false);

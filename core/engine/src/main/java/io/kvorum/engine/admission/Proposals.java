@@ -7,6 +7,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.engine.component.Component;
@@ -69,6 +70,7 @@ public final class Proposals implements Component {
     private final Metrics.Counter failed;
     private final RequestTimes times;
     private final HeapCheck heap;
+    private final DeletionCheck deletions;
     private final Supplier<Condition> condition;
     /** Commands that nobody has got yet, as nobody leads; each belongs to one in the table, which bounds them. */
     private final ConcurrentLinkedQueue<Long> parked = new ConcurrentLinkedQueue<>();
@@ -105,6 +107,7 @@ public final class Proposals implements Component {
             Supplier<Condition> condition) {
         this.condition = condition;
         this.heap = heap;
+        this.deletions = new DeletionCheck(heap.memory());
         this.config = config;
         this.runtime = runtime;
         this.appliedIndex = appliedIndex;
@@ -231,6 +234,15 @@ public final class Proposals implements Component {
     }
 
     private void hand(Pending<?, ?> pending) {
+        try {
+            if (!deletions.mayPropose(pending)) {
+                park(pending.id(), ErrorCode.CONTEXT_DEADLINE_EXCEEDED);
+                return;
+            }
+        } catch (KvorumException refusal) {
+            refuse(pending.id(), refusal);
+            return;
+        }
         Attempt attempt = new Attempt(this, pending.id());
         pending.setAttempt(attempt);
         consensus.propose(
@@ -306,6 +318,9 @@ public final class Proposals implements Component {
         if (stopped || readOnly.isPresent()) {
             return;
         }
+        if (request instanceof LeaseRevokeRequest expiry && !deletions.mayExpire(expiry.getID())) {
+            return;
+        }
         Bytes command = Command.encode(
                 Caller.INTERNAL,
                 operation,
@@ -362,11 +377,15 @@ public final class Proposals implements Component {
             park(id, ErrorCode.NO_SPACE);
             return;
         }
+        refuse(id, describe(failure));
+    }
+
+    private void refuse(long id, KvorumException reason) {
         Pending<?, ?> pending = table.take(id);
         if (pending != null) {
             failed.increment();
             Outcomes one = new Outcomes();
-            pending.refuse(describe(failure));
+            pending.refuse(reason);
             one.add(pending);
             one.deliver();
         }

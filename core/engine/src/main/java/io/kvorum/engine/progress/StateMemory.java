@@ -15,6 +15,7 @@ import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.v2.auth.AuthState;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -44,6 +45,8 @@ public final class StateMemory implements Component {
 
     private final ReplicatedState state;
     private final Limit own;
+    private final OlderPeers olderPeers;
+    private final OlderMemory older;
     private final AtomicLong growth = new AtomicLong();
     private final AtomicLong admitted = new AtomicLong();
     private final AtomicBoolean outdated = new AtomicBoolean(true);
@@ -57,6 +60,8 @@ public final class StateMemory implements Component {
     public StateMemory(ReplicatedState state, Limit own, Metrics metrics) {
         this.state = state;
         this.own = own;
+        this.olderPeers = new OlderPeers(own.member());
+        this.older = new OlderMemory(state);
         this.limit = own;
         metrics.gauge(
                 "kvorum_state_memory_bytes", "Estimated heap that the key index, leases and users need.", this::bytes);
@@ -69,6 +74,7 @@ public final class StateMemory implements Component {
     public long bytes() {
         return indexBytes
                 + growth.get()
+                + older.extraBytes()
                 + userBytes
                 + state.leases().heapBytes()
                 + state.storage().heapBytes();
@@ -76,6 +82,14 @@ public final class StateMemory implements Component {
 
     public Limit limit() {
         return limit;
+    }
+
+    public OlderPeers olderPeers() {
+        return olderPeers;
+    }
+
+    public ReplicatedState state() {
+        return state;
     }
 
     public boolean isFull() {
@@ -111,7 +125,11 @@ public final class StateMemory implements Component {
     public String describeFull() {
         return "keys, leases and users have reached the memory limit of member " + limit.member()
                 + " (--state-memory-bytes, " + limit.bytes()
-                + " bytes); compact the history, delete keys and compact again, or restart that member with a larger heap";
+                + " bytes); compact the history, delete keys and compact again, or restart that member with a larger heap"
+                + olderPeers
+                        .smallest()
+                        .map(peer -> "; the state counts as larger until member " + peer.member() + " is upgraded")
+                        .orElse("");
     }
 
     long ownLimit() {
@@ -135,6 +153,12 @@ public final class StateMemory implements Component {
             }
         }
         growth.addAndGet(bytes);
+        older.onApplied(changes);
+    }
+
+    @Override
+    public void onLeaderChanged(Optional<MemberId> leader) {
+        olderPeers.setLeaderKnown(leader.isPresent());
     }
 
     @Override
@@ -161,11 +185,14 @@ public final class StateMemory implements Component {
         // Writes may have been rejected because of an estimate that the measurement below corrects.
         logTransition();
         long grown = growth.get();
-        if (outdated.getAndSet(false) || grown > lowest.bytes() / MEASUREMENTS || (grown > 0 && isFull())) {
+        boolean due = outdated.getAndSet(false) || grown > lowest.bytes() / MEASUREMENTS || (grown > 0 && isFull());
+        if (due) {
             long measured = state.keys().memory().measure(lowest.bytes());
             growth.addAndGet(-grown);
             indexBytes = measured;
         }
+        olderPeers.update(state.cluster().view().members(), peers);
+        older.update(olderPeers.smallest().isPresent(), due);
         measureUsers();
         logTransition();
     }

@@ -10,7 +10,13 @@ public final class LeaseMemory {
 
     private static final long KEY_BYTES = 140;
 
+    private static final long SMALL_LEASE_BYTES = 1 << 20;
+
+    /** Without large revisions, deleting a key takes about this many times the memory of attaching it. */
+    private static final long DELETION_FACTOR = 3;
+
     private final AtomicLong keyBytes = new AtomicLong();
+    private final AtomicLong revocationBytes = new AtomicLong();
 
     LeaseMemory() {}
 
@@ -19,16 +25,31 @@ public final class LeaseMemory {
         return KEY_BYTES + key.size();
     }
 
-    void attached(ByteString key) {
-        keyBytes.addAndGet(bytesOf(key));
+    void attached(LeaseRecord lease, ByteString key) {
+        resize(lease, lease.keyBytes + bytesOf(key));
     }
 
-    void detached(ByteString key) {
-        keyBytes.addAndGet(-bytesOf(key));
+    void detached(LeaseRecord lease, ByteString key) {
+        resize(lease, lease.keyBytes - bytesOf(key));
     }
 
-    void clear() {
-        keyBytes.set(0);
+    void revoked(LeaseRecord lease) {
+        resize(lease, 0);
+    }
+
+    private void resize(LeaseRecord lease, long bytes) {
+        long before = revocationBytes(lease);
+        keyBytes.addAndGet(bytes - lease.keyBytes);
+        lease.keyBytes = bytes;
+        revocationBytes.addAndGet(revocationBytes(lease) - before);
+    }
+
+    static long revocationBytes(LeaseRecord lease) {
+        return DELETION_FACTOR * Math.max(0, lease.keyBytes - SMALL_LEASE_BYTES);
+    }
+
+    long revocationBytes() {
+        return revocationBytes.get();
     }
 
     long bytes(int leases) {

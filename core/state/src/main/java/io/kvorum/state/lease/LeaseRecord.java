@@ -21,6 +21,9 @@ public class LeaseRecord implements SortedKeys, AttachedLease {
     /** Null, the only key, or a sorted set of keys: most leases hold one key. Written by the apply lane only. */
     private volatile Object keys;
 
+    /** Maintained by {@link LeaseMemory}. */
+    volatile long keyBytes;
+
     /**
      * Makes one without keys.
      *

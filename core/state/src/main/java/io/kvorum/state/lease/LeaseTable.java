@@ -96,8 +96,8 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     private void replaceAll(List<L> stored) {
         for (L record : records.values()) {
             record.revoke();
+            memory.revoked(record);
         }
-        memory.clear();
         observer.ended(records.size() + ended);
         records.clear();
         leaseOfKey.clear();
@@ -142,6 +142,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
             if (before != null) {
                 detach(key);
                 before.removeKey(key);
+                memory.detached(before, key);
             }
         }
     }
@@ -150,7 +151,6 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     private void detach(ByteString key) {
         detachments.note(key, currentRevision.getAsLong() + 2);
         leaseOfKey.remove(new ClientKey(key));
-        memory.detached(key);
     }
 
     /**
@@ -168,10 +168,10 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
         if (before != record) {
             if (before != null) {
                 before.removeKey(key);
-            } else {
-                memory.attached(key);
+                memory.detached(before, key);
             }
             record.addKey(key);
+            memory.attached(record, key);
         }
     }
 
@@ -208,6 +208,7 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
         List<ByteString> keys = record.keys();
         keys.forEach(this::detach);
         record.revoke();
+        memory.revoked(record);
         ended++;
         unwritten.add(id);
         revoked.increment();
@@ -256,6 +257,17 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     /** Estimated heap that the leases need, in bytes. Any thread. */
     public long heapBytes() {
         return memory.bytes(size());
+    }
+
+    /** The heap that a release without large revisions reserves to revoke all leases, in bytes. Any thread. */
+    public long revocationBytes() {
+        return memory.revocationBytes();
+    }
+
+    /** The same for one lease; 0 if it does not exist. Any thread. */
+    public long revocationBytes(long id) {
+        L record = records.get(id);
+        return record == null ? 0 : LeaseMemory.revocationBytes(record);
     }
 
     /** Number of leases. Any thread. */

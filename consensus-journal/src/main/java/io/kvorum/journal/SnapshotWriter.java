@@ -10,6 +10,7 @@ import io.kvorum.spi.consensus.SnapshotMeta;
 import io.kvorum.spi.consensus.SnapshotSource;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,7 +131,13 @@ final class SnapshotWriter {
             }
             long index = source.meta().index();
             int piece = (int) (position / PIECE_BYTES);
-            Bytes content = read((int) Math.min(PIECE_BYTES, left));
+            Bytes content;
+            try {
+                content = read((int) Math.min(PIECE_BYTES, left));
+            } catch (CancellationException withdrawn) {
+                abort("this member has withdrawn it");
+                return;
+            }
             connection.call(
                     journal -> {
                         journal.storePiece(epoch, index, piece, content);

@@ -36,8 +36,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -65,6 +67,7 @@ public final class ClusterRun {
     private final Swarm swarm;
     private final Recorder recorder;
     private final Fleet fleet = new Fleet();
+    private final Set<MemberId> mismatched = new TreeSet<>();
     private final Map<String, Function<ExporterContext, Exporter>> exporters = new TreeMap<>();
     private final ConsensusChannels channels = new ConsensusChannels();
     private final SharedSystems shared;
@@ -438,6 +441,11 @@ public final class ClusterRun {
                     && life.metrics().count("kvorum_raft_messages_refused_total") > 0
                     && coverage.of("intruders") == 0) {
                 violations.add("member " + node.id() + " rejected a message from another member as invalid");
+            }
+            // Stricter than looking for a verdict: no fault of a run changes a fingerprint.
+            if (life.metrics().count("kvorum_fingerprint_mismatches_total") > 0 && mismatched.add(node.id())) {
+                violations.add(
+                        "fingerprints differ: member " + node.id() + " found that its state is not another member's");
             }
         }
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** A simulated cluster that is serving. The first member is the first leader. */
@@ -31,6 +32,10 @@ final class ThreeMembers {
     final List<SimulatedNode> nodes = new ArrayList<>();
 
     ThreeMembers(long seed, Parts parts) {
+        this(seed, parts, node -> {});
+    }
+
+    ThreeMembers(long seed, Parts parts, Consumer<SimulatedNode> beforeStart) {
         simulation = new Simulation(seed);
         network = new SimulatedNetwork(simulation);
         List<Member> founders = LongStream.rangeClosed(1, 3)
@@ -39,7 +44,7 @@ final class ThreeMembers {
         Bootstrap bootstrap = new Bootstrap.New(new Membership(founders, List.of()));
         founders.forEach(founder ->
                 nodes.add(new SimulatedNode(simulation, network, parts, founder, bootstrap, NodeWatch.NONE)));
-        nodes.forEach(SimulatedNode::start);
+        nodes.forEach(beforeStart.andThen(SimulatedNode::start));
         assertThat(simulation.runUntil(() -> nodes.stream().allMatch(SimulatedNode::isServing), Duration.ofSeconds(10)))
                 .isTrue();
         simulation.runFor(Duration.ofSeconds(2));

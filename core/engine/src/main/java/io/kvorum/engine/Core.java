@@ -12,6 +12,7 @@ import io.kvorum.engine.auth.TokenTable;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.cluster.TimeoutReasons;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.divergence.FingerprintSampler;
 import io.kvorum.engine.lease.CheckpointProposer;
 import io.kvorum.engine.lease.LeaseClock;
 import io.kvorum.engine.lease.TimedLease;
@@ -57,6 +58,7 @@ final class Core {
     final Proposals proposals;
     final SpaceCheck space;
     final StateMemory memory;
+    final FingerprintSampler fingerprints;
     final ProgressMonitor progress;
     final LeaderStreams streams;
     final ReadLanes readLanes;
@@ -99,8 +101,9 @@ final class Core {
         this.timeouts = new TimeoutReasons(config, runtime.clock(), leader, state.cluster(), peers);
         this.memory = new StateMemory(
                 state, new StateMemory.Limit(self, config.limits().stateMemoryBytes()), runtime.metrics());
-        this.progress =
-                new ProgressMonitor(config, runtime, applyLane, state.cluster(), leader::isKnown, peers, memory);
+        this.fingerprints = new FingerprintSampler(applyLane, state::fingerprint);
+        this.progress = new ProgressMonitor(
+                config, runtime, applyLane, state.cluster(), leader::isKnown, peers, memory, fingerprints);
         this.streams = new LeaderStreams(progress::condition);
         this.proposals = new Proposals(
                 config,

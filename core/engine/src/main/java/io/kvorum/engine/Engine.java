@@ -139,6 +139,7 @@ public final class Engine {
                 core.proposals,
                 core.space,
                 core.readLanes,
+                core.fingerprints,
                 loading);
         applier.useImages(peers, checkpointing);
         membership = new MembershipNews(cluster);
@@ -287,7 +288,8 @@ public final class Engine {
                         core.state::publishedIndex,
                         core.state.keys()::spilledBatches,
                         core.space::lacksDiskSpace),
-                core.streams::onCondition);
+                core.streams::onCondition,
+                components::onDivergence);
         ready.thenRun(core.progress::onServing);
         corruption.start();
         joins.start();
@@ -300,7 +302,8 @@ public final class Engine {
         components.add(joins);
         promoted = joins.promoted();
         ready.thenRun(joins::onReady);
-        ready.thenRun(new CorruptionRecovery(context, core.leader, peers, corruption, core.proposals)::start);
+        ready.thenRun(
+                new CorruptionRecovery(context, core.leader, peers, corruption, core.proposals, core.progress)::start);
         return joins;
     }
 

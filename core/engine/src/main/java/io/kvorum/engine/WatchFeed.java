@@ -1,6 +1,7 @@
 package io.kvorum.engine;
 
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.engine.watch.WatchHub;
 import io.kvorum.engine.watch.delivery.WatchLimits;
 import io.kvorum.state.mvcc.key.RevisionChanges;
@@ -42,7 +43,12 @@ final class WatchFeed implements Component {
             hub.publish(changes);
         }
         hub.checkAccess();
-        hub.corruption(core.state.cluster().view().isCorrupt(core.self));
+        hub.corruption(core.progress.isCorrupt(core.self));
+    }
+
+    @Override
+    public void onDivergence(Divergence divergence) {
+        hub.corruption(core.progress.isCorrupt(core.self));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kvorum.state;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.answer.Header;
+import io.kvorum.api.kvorumpb.StateFingerprint;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -294,6 +295,23 @@ public final class ReplicatedState {
                 ? OptionalLong.empty()
                 : OptionalLong.of((long) history.getAsInt() << Integer.SIZE
                         | Integer.toUnsignedLong(RowHash.ofComparedRows(frozen.rows(), parts)));
+    }
+
+    /**
+     * The numbers that every correct member has after the last executed entry, also within a batch. Each follows from the stored rows
+     * alone, so none depends on restarts, snapshots or the progress of a compaction. Takes constant time.
+     */
+    public StateFingerprint fingerprint() {
+        return StateFingerprint.newBuilder()
+                .setIndex(applied.index())
+                .setTerm(applied.term())
+                .setRevision(keys.currentRevision())
+                .setCompactRevision(keys.writerCompactRevision())
+                .setKeys(keys.currentKeys())
+                .setLeases(leaseTable.size())
+                .setAuthRevision(users.newest().revision())
+                .setV2Index(keysV2.index())
+                .build();
     }
 
     /** The latest time of any applied command, in milliseconds since 1970; 0 before the first. */

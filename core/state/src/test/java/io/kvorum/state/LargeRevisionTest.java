@@ -9,6 +9,7 @@ import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
+import io.kvorum.api.kvorumpb.StateFingerprint;
 import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.command.Operations;
@@ -111,6 +112,7 @@ final class LargeRevisionTest {
     @Test
     void aCrashAfterAnyBatchLeavesNothingOfTheRevisionAndItsReplayEverything() {
         HeapStorage before = copyOf(rows);
+        StateFingerprint fingerprintBefore = state.fingerprint();
         List<HeapStorage> crashes = new ArrayList<>();
         afterBatch = () -> crashes.add(copyOf(rows));
         deleteAll(state);
@@ -118,8 +120,10 @@ final class LargeRevisionTest {
         assertThat(crashes.subList(0, crashes.size() - 1)).isNotEmpty().allSatisfy(crashed -> {
             ReplicatedState restarted = ReplicatedState.open(crashed);
             assertSameRows(crashed, before);
+            assertThat(restarted.fingerprint()).isEqualTo(fingerprintBefore);
             deleteAll(restarted);
             assertSameRows(crashed, rows);
+            assertThat(restarted.fingerprint()).isEqualTo(state.fingerprint());
         });
     }
 

@@ -10,6 +10,7 @@ import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.SnapshotLoading;
+import io.kvorum.engine.divergence.FingerprintSampler;
 import io.kvorum.engine.progress.WorkCount;
 import io.kvorum.engine.read.BoundedReads;
 import io.kvorum.engine.read.ReadLanes;
@@ -66,6 +67,7 @@ public final class Applier implements ReplicatedStateMachine {
     private final Snapshots snapshots;
     private final Answers answers;
     private final EntryHashes hashes;
+    private final FingerprintSampler fingerprints;
     private final Callers callers = new Callers();
     private final List<Bytes> membershipContexts = new ArrayList<>();
     private Component components = new Component() {};
@@ -84,7 +86,9 @@ public final class Applier implements ReplicatedStateMachine {
             Proposals proposals,
             SpaceCheck space,
             ReadLanes readLanes,
+            FingerprintSampler fingerprints,
             SnapshotLoading loading) {
+        this.fingerprints = fingerprints;
         this.runtime = runtime;
         this.lane = lane;
         this.state = state;
@@ -272,6 +276,7 @@ public final class Applier implements ReplicatedStateMachine {
             if (deferred != null) {
                 deferred.beginEntries(entry.index());
             }
+            fingerprints.onEntry(entry.index());
             entryListener.accept(entry, turn.changes());
         }
     }
@@ -347,6 +352,7 @@ public final class Applier implements ReplicatedStateMachine {
             runtime.halt("failed to install a snapshot received from another member", failure);
             throw failure;
         }
+        fingerprints.onReset();
         space.measure();
         compactions.onPublished();
         components.onReset();

@@ -68,9 +68,9 @@ final class BackupStream {
     }
 
     /** Ends it before its end. On the lane. */
-    void stop() {
+    void stop(ErrorCode reason) {
         end();
-        sink.fail(new KvorumException(ErrorCode.STOPPED));
+        sink.fail(new KvorumException(reason));
     }
 
     private void step() {

@@ -6,8 +6,10 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.SnapshotResponse;
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.runtime.Signal;
 import io.kvorum.state.backup.FrozenState;
 import io.kvorum.state.cluster.ReleaseVersion;
 import java.util.ArrayList;
@@ -35,6 +37,9 @@ public final class Backups implements Component {
 
     private boolean closed;
 
+    private volatile boolean diverged;
+    private final Signal divergenceFound;
+
     /**
      * @param applyLane where the state stands still
      * @param freezing gives the state; called there
@@ -43,6 +48,7 @@ public final class Backups implements Component {
     public Backups(NodeRuntime runtime, Lane applyLane, Supplier<FrozenState> freezing, String serverVersion) {
         this.applyLane = applyLane;
         this.lane = runtime.lane("backup", 16);
+        this.divergenceFound = lane.signal(() -> stopAll(ErrorCode.CORRUPT));
         this.freezing = freezing;
         this.version = ReleaseVersion.parse(serverVersion).orElseThrow().toString();
     }
@@ -71,9 +77,9 @@ public final class Backups implements Component {
     }
 
     private void begin(RequestContext context, Sink<SnapshotResponse> sink, FrozenState state) {
-        if (closed) {
+        if (closed || diverged) {
             state.rows().close();
-            refuse(sink, ErrorCode.STOPPED);
+            refuse(sink, closed ? ErrorCode.STOPPED : ErrorCode.CORRUPT);
             return;
         }
         BackupStream stream = new BackupStream(lane, context, sink, state, version, this::ended);
@@ -87,10 +93,22 @@ public final class Backups implements Component {
     }
 
     @Override
+    public void onDivergence(Divergence divergence) {
+        diverged = divergence.isDiverged();
+        if (diverged) {
+            divergenceFound.raise();
+        }
+    }
+
+    private void stopAll(ErrorCode reason) {
+        List.copyOf(open).forEach(stream -> stream.stop(reason));
+    }
+
+    @Override
     public void close() {
         lane.offer(() -> {
             closed = true;
-            List.copyOf(open).forEach(BackupStream::stop);
+            stopAll(ErrorCode.STOPPED);
         });
     }
 }

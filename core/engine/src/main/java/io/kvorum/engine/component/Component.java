@@ -1,5 +1,6 @@
 package io.kvorum.engine.component;
 
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.state.mvcc.key.RevisionChanges;
@@ -45,6 +46,9 @@ public interface Component {
 
     /** This member is the leader of {@code term}, and has applied all entries of earlier terms. */
     default void onLeading(long term) {}
+
+    /** This member has found that its data differs from that of others, or that it no longer does. */
+    default void onDivergence(Divergence divergence) {}
 
     /** The member is stopping: pending and future requests are rejected. Any thread. */
     default void close() {}

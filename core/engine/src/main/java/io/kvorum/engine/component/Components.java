@@ -1,5 +1,6 @@
 package io.kvorum.engine.component;
 
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.state.mvcc.key.RevisionChanges;
@@ -51,6 +52,11 @@ public final class Components implements Component {
     @Override
     public void onLeading(long term) {
         all.forEach(component -> component.onLeading(term));
+    }
+
+    @Override
+    public void onDivergence(Divergence divergence) {
+        all.forEach(component -> component.onDivergence(divergence));
     }
 
     @Override

@@ -1,10 +1,9 @@
 package io.kvorum.engine.corruption;
 
+import io.kvorum.engine.divergence.Majority;
 import io.kvorum.spi.MemberId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Who has other rows than the majority (R320).
@@ -17,28 +16,21 @@ record HashVerdict(List<MemberId> deviating, boolean undecided) {
         deviating = List.copyOf(deviating);
     }
 
-    /**
-     * Judges hashes that can be compared.
-     *
-     * @param hashes by member
-     * @param members of the cluster, heard or not: more than half of them must have the same hash to be right
-     * @param voters more than half of them must have it too. Otherwise learners, which often have a copy of the leader's data, could
-     *     outvote the voters that the cluster needs for its quorum
-     */
+    /** Judges hashes that can be compared. The parameters are those of {@link Majority#of}. */
     static HashVerdict of(Map<MemberId, Integer> hashes, int members, List<MemberId> voters) {
-        Map<Integer, List<MemberId>> byHash = new TreeMap<>();
-        hashes.forEach((member, hash) ->
-                byHash.computeIfAbsent(hash, first -> new ArrayList<>()).add(member));
-        if (byHash.size() <= 1) {
+        if (hashes.values().stream().distinct().count() <= 1) {
             return new HashVerdict(List.of(), false);
         }
-        boolean majority = byHash.values()
-                .removeIf(alike -> alike.size() > members / 2
-                        && alike.stream().filter(voters::contains).count() > voters.size() / 2);
-        return majority
-                ? new HashVerdict(
-                        byHash.values().stream().flatMap(List::stream).sorted().toList(), false)
-                : new HashVerdict(List.of(), true);
+        List<MemberId> majority = Majority.of(hashes, members, voters);
+        if (majority.isEmpty()) {
+            return new HashVerdict(List.of(), true);
+        }
+        return new HashVerdict(
+                hashes.keySet().stream()
+                        .filter(member -> !majority.contains(member))
+                        .sorted()
+                        .toList(),
+                false);
     }
 
     boolean isClean() {

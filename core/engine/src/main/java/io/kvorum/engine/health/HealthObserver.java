@@ -9,6 +9,7 @@ import io.kvorum.api.kvorumpb.MemberHealth;
 import io.kvorum.api.kvorumpb.MemberHealth.Condition;
 import io.kvorum.api.kvorumpb.SnapshotTransfer;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.engine.join.JoinIds;
 import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.spi.MemberId;
@@ -69,9 +70,13 @@ public record HealthObserver(
                         consensus.troubles(),
                         reasons)
                 .assess();
-        return progress.memoryShortage()
-                .map(shortage -> HealthRules.withRejectedWrites(health, shortage))
+        ClusterHealthResponse withShortage = progress.memoryShortage()
+                .map(shortage -> HealthRules.withProblem(health, "Writes are rejected: " + shortage))
                 .orElse(health);
+        Divergence divergence = progress.condition().divergence();
+        return divergence.kind() == Divergence.Kind.UNDECIDED
+                ? HealthRules.withProblem(withShortage, "The data is inconsistent: " + divergence.description())
+                : withShortage;
     }
 
     void noteProblem(MemberId member, String problem) {
@@ -101,7 +106,7 @@ public record HealthObserver(
             health.setCondition(Condition.CATCHING_UP).setEntriesBehind(Math.max(0, behind));
         } else if (silentLeader.equals(Optional.of(id)) || !isReachable(id, replication)) {
             health.setCondition(member.getName().isEmpty() ? Condition.NOT_STARTED : Condition.UNREACHABLE);
-        } else if (view.isCorrupt(id)) {
+        } else if (progress.isCorrupt(id)) {
             health.setCondition(Condition.CORRUPT);
         } else if (transfer != null) {
             health.setCondition(Condition.CATCHING_UP).setSnapshot(toMessage(transfer));

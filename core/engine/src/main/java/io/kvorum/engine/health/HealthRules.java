@@ -85,12 +85,12 @@ record HealthRules(
                 .build();
     }
 
-    /** Adds a reason for rejecting writes that only an operator can remove. */
-    static ClusterHealthResponse withRejectedWrites(ClusterHealthResponse health, String reason) {
+    /** Adds a problem that only an operator can remove. */
+    static ClusterHealthResponse withProblem(ClusterHealthResponse health, String problem) {
         boolean wasBetter = health.getState() == State.HEALTHY || health.getState() == State.HEALING;
         return health.toBuilder()
                 .setState(wasBetter ? State.DEGRADED : health.getState())
-                .setSummary(health.getSummary() + " Writes are rejected: " + reason + ".")
+                .setSummary(health.getSummary() + " " + problem + ".")
                 .build();
     }
 

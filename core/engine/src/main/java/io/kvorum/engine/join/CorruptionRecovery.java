@@ -5,6 +5,7 @@ import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.corruption.CorruptionChecks;
+import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.PeerState;
@@ -18,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * With {@code --auto-rejoin}: stops a member that the CORRUPT alarm names, so that it is replaced, and lets the leader clear the alarm of
+ * With {@code --auto-rejoin}: stops a member that has diverged or that the CORRUPT alarm names, so that it is replaced, and lets the leader clear the alarm of
  * a removed member, or of the whole cluster, once the hashes agree. Runs on the apply lane.
  */
 public final class CorruptionRecovery {
@@ -34,18 +35,21 @@ public final class CorruptionRecovery {
     private final PeerTransport peers;
     private final CorruptionChecks checks;
     private final Proposals proposals;
+    private final ProgressMonitor progress;
 
     public CorruptionRecovery(
             JoinContext context,
             KnownLeader leader,
             PeerTransport peers,
             CorruptionChecks checks,
-            Proposals proposals) {
+            Proposals proposals,
+            ProgressMonitor progress) {
         this.context = context;
         this.leader = leader;
         this.peers = peers;
         this.checks = checks;
         this.proposals = proposals;
+        this.progress = progress;
     }
 
     /** Call it after the member has caught up, because an alarm in older entries may have been cleared since. Any thread. */
@@ -61,7 +65,7 @@ public final class CorruptionRecovery {
 
     private void check() {
         ClusterView view = context.cluster().view();
-        if (view.isCorrupt(context.self()) && canBeReplaced(view)) {
+        if (progress.isCorrupt(context.self()) && canBeReplaced(view)) {
             String reason = "this member's data differs from that of the majority";
             context.runtime().halt(reason, new DataLossException(reason));
             return;
@@ -102,7 +106,7 @@ public final class CorruptionRecovery {
     private boolean canBeReplaced(ClusterView view) {
         long others = view.voters().stream()
                 .map(JoinIds::idOf)
-                .filter(id -> !view.isCorrupt(id) && isConnected(id))
+                .filter(id -> !progress.isCorrupt(id) && isConnected(id))
                 .count();
         return others > view.voters().size() / 2;
     }

@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.engine.progress.ProgressMonitor;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
@@ -67,6 +68,10 @@ public record MemberStatus(
                         .setTargetVersion(view.downgradeTarget().orElse("")));
         if (!leader.isKnown()) {
             answer.addErrors(ErrorCode.NO_LEADER.text());
+        }
+        Divergence divergence = progress.condition().divergence();
+        if (divergence.isPresent()) {
+            answer.addErrors(divergence.description());
         }
         progress.stall().ifPresent(answer::addErrors);
         progress.memoryShortage().ifPresent(answer::addErrors);

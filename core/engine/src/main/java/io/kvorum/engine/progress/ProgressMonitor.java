@@ -1,9 +1,13 @@
 package io.kvorum.engine.progress;
 
 import io.kvorum.api.etcdserverpb.AlarmMember;
+import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.kvorumpb.MemberProgress;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.divergence.Divergence;
+import io.kvorum.engine.divergence.DivergenceCheck;
+import io.kvorum.engine.divergence.FingerprintSampler;
 import io.kvorum.engine.progress.Condition.Fitness;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Consensus;
@@ -23,12 +27,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Turns the facts that consensus, the log, the storage and the peers report into this member's {@link Condition}, with any consensus and
- * storage. A leader that is stalled or has no space for its log transfers leadership. The monitor has its own lane and never touches a disk.
+ * storage. A leader that is stalled, has diverged or has no space for its log transfers leadership. The monitor has its own lane and never touches a disk.
  */
 public final class ProgressMonitor implements Component {
     private static final Logger LOG = LoggerFactory.getLogger(ProgressMonitor.class);
@@ -53,6 +58,8 @@ public final class ProgressMonitor implements Component {
     private final long leaderlessTicksMax;
     private final StateMemory memory;
     private final PeerReports peers;
+    private final FingerprintSampler fingerprints;
+    private final DivergenceCheck divergenceCheck;
     private final Lane lane;
     private final Duration interval;
     private final Stage sync = new Stage(STALLED_TICKS);
@@ -61,7 +68,9 @@ public final class ProgressMonitor implements Component {
     private final Stage catchUp = new Stage(STALLED_TICKS);
     private final WorkCount probes = new WorkCount();
     private final Signal probe;
+    private final Signal divergenceChanged;
     private volatile Condition condition = Condition.INITIAL;
+    private volatile Consumer<Divergence> divergenceListener = divergence -> {};
     private volatile boolean serving;
     private volatile boolean closed;
     private long ticks;
@@ -92,12 +101,15 @@ public final class ProgressMonitor implements Component {
             ClusterState cluster,
             BooleanSupplier leaderKnown,
             PeerTransport transport,
-            StateMemory memory) {
+            StateMemory memory,
+            FingerprintSampler fingerprints) {
         this.self = config.member().id();
         this.runtime = runtime;
         this.cluster = cluster;
         this.leaderKnown = leaderKnown;
         this.memory = memory;
+        this.fingerprints = fingerprints;
+        this.divergenceCheck = new DivergenceCheck(self, fingerprints, STALLED_TICKS, runtime.metrics());
         this.lane = runtime.lane("progress", 4);
         this.interval = Duration.ofMillis(Math.max(
                         PERIOD_MILLISECONDS_MIN,
@@ -106,6 +118,7 @@ public final class ProgressMonitor implements Component {
         this.leaderlessTicksMax =
                 (config.timing().twoElectionTimeouts().toMillis() + interval.toMillis() - 1) / interval.toMillis() + 1;
         this.probe = applyLane.signal(probes::finish);
+        this.divergenceChanged = applyLane.signal(() -> divergenceListener.accept(condition.divergence()));
         PeerChannel channel = transport.channel(PeerReports.CHANNEL);
         this.peers = new PeerReports(self, cluster, channel);
         this.succession = new Succession(self, cluster, transport, peers);
@@ -115,6 +128,11 @@ public final class ProgressMonitor implements Component {
                         "kvorum_member_stalled",
                         "1 while this member makes no progress in syncing, applying or flushing.",
                         () -> stall().isPresent() ? 1 : 0);
+        runtime.metrics()
+                .gauge(
+                        "kvorum_member_diverged",
+                        "1 while this member serves no data, because its state differs from that of the majority.",
+                        () -> isDiverged() ? 1 : 0);
         register("sync", sync);
         register("apply", apply);
         register("flush", flush);
@@ -134,8 +152,10 @@ public final class ProgressMonitor implements Component {
      * Once, after consensus has started.
      *
      * @param listener gets the condition at each tick, on the monitor's lane
+     * @param onDivergence gets the divergence whenever its kind changes, on the apply lane
      */
-    public void start(Sources sources, Consumer<Condition> listener) {
+    public void start(Sources sources, Consumer<Condition> listener, Consumer<Divergence> onDivergence) {
+        divergenceListener = onDivergence;
         runtime.schedule(lane, Duration.ZERO, () -> tick(sources, listener));
     }
 
@@ -153,14 +173,33 @@ public final class ProgressMonitor implements Component {
         return condition.stall();
     }
 
+    /** Whether this member has found that its state differs from that of the majority. Any thread. */
+    public boolean isDiverged() {
+        return condition.divergence().isDiverged();
+    }
+
+    /** Whether a member serves no data, because a CORRUPT alarm names it or because it has diverged. Any thread. */
+    public boolean isCorrupt(MemberId member) {
+        return cluster.view().isCorrupt(member)
+                || (member.equals(self) ? isDiverged() : peers.of(member).getDiverged());
+    }
+
     /** Why writes are rejected for lack of heap; empty if they are not. Any thread. */
     public Optional<String> memoryShortage() {
         return memory.isFull() ? Optional.of(memory.describeFull()) : Optional.empty();
     }
 
-    /** The cluster's alarms, and the one for a {@link #memoryShortage}. Any thread. */
+    /** The cluster's alarms, and those that are not in the log: for a {@link #memoryShortage}, and for this member's divergence. Any thread. */
     public List<AlarmMember> alarms() {
-        return memory.withAlarm(cluster.view().alarms());
+        List<AlarmMember> alarms = memory.withAlarm(cluster.view().alarms());
+        if (!isDiverged()) {
+            return alarms;
+        }
+        AlarmMember corrupt = AlarmMember.newBuilder()
+                .setMemberID(self.value())
+                .setAlarm(AlarmType.CORRUPT)
+                .build();
+        return Stream.concat(Stream.of(corrupt), alarms.stream()).distinct().toList();
     }
 
     /** Why any member is stalled, according to its latest report. Any thread. */
@@ -184,8 +223,12 @@ public final class ProgressMonitor implements Component {
         LogProgress log = consensus.logProgress();
         ConsensusStatus status = consensus.status();
         List<Condition.Peer> ranking = succession.rank(status);
-        MemberProgress own = sample(sources, log, ranking);
-        publish(assess(own, log, ranking));
+        Divergence divergence = divergenceCheck.tick(cluster.view(), peers::of);
+        MemberProgress own = sample(sources, log, ranking)
+                .addAllFingerprints(divergenceCheck.fingerprints())
+                .setDiverged(divergence.isDiverged())
+                .build();
+        publish(assess(own, log, ranking, divergence));
         reportToConsensus(consensus, log);
         reportToPeers(consensus, own);
         if (status.role() != ConsensusStatus.Role.LEADER) {
@@ -198,7 +241,7 @@ public final class ProgressMonitor implements Component {
         runtime.schedule(lane, interval, () -> tick(sources, listener));
     }
 
-    private MemberProgress sample(Sources sources, LogProgress log, List<Condition.Peer> ranking) {
+    private MemberProgress.Builder sample(Sources sources, LogProgress log, List<Condition.Peer> ranking) {
         boolean storageFull = sources.storageLacksSpace().getAsBoolean();
         long applied = sources.appliedIndex().getAsLong();
         long applySteps = sources.applySteps().getAsLong();
@@ -222,11 +265,10 @@ public final class ProgressMonitor implements Component {
                 .setSlow(ticks < slowUntil)
                 .setStateMemoryBytes(memory.ownLimit())
                 .setLogLacksSpace(log.lacksSpace())
-                .setAppliedIndex(applied)
-                .build();
+                .setAppliedIndex(applied);
     }
 
-    private Condition assess(MemberProgress own, LogProgress log, List<Condition.Peer> ranking) {
+    private Condition assess(MemberProgress own, LogProgress log, List<Condition.Peer> ranking, Divergence divergence) {
         Fitness bestPeer = ranking.stream()
                 .map(Condition.Peer::fitness)
                 .min(Comparator.naturalOrder())
@@ -240,7 +282,8 @@ public final class ProgressMonitor implements Component {
                 Optional.of(own.getStall()).filter(reason -> !reason.isEmpty()),
                 serving && bestPeer == Fitness.FIT && (apply.isStalled() || catchUp.isStalled()),
                 handsOver && (couldLead || bestPeer != Fitness.UNFIT),
-                ranking);
+                ranking,
+                divergence);
     }
 
     private void publish(Condition next) {
@@ -258,6 +301,14 @@ public final class ProgressMonitor implements Component {
                     "this member is not applying entries although other members are, so it rejects writes and linearizable reads, and ends the streams that require a leader; check its disks and its network");
         } else if (!next.lagging() && before.lagging()) {
             LOG.info("this member no longer sends its clients to other members");
+        }
+        if (next.divergence().kind() != before.divergence().kind()) {
+            divergenceChanged.raise();
+            if (next.divergence().isPresent()) {
+                LOG.error("{}", next.divergence().description());
+            } else {
+                LOG.info("this member no longer finds a difference between its data and that of the other members");
+            }
         }
     }
 
@@ -284,26 +335,29 @@ public final class ProgressMonitor implements Component {
         }
         if (due) {
             peers.age();
+        } else if ((ticks + 1) % PERIOD_TICKS == 0) {
+            fingerprints.requestPublication();
         }
     }
 
-    /** A stalled leader stays if all others are slow too. One without space for its log rejects all writes, so any other is better. */
+    /** A stalled leader stays if all others are slow too. If it has diverged or its log has no space, any other is better. */
     private void handOverIfNeeded(Consensus consensus) {
         boolean spaceless = spacelessTicks > PERIOD_TICKS;
-        if (!spaceless && condition.stall().isEmpty()) {
+        boolean unfit = spaceless || isDiverged();
+        if (!unfit && condition.stall().isEmpty()) {
             transferPause = STALLED_TICKS;
             return;
         }
-        condition.successors(spaceless ? Fitness.SLOW : Fitness.FIT).stream()
+        String reason = isDiverged()
+                ? "this member's data differs from that of the majority"
+                : spaceless ? "this member's log has no space" : "this member is stalled";
+        condition.successors(unfit ? Fitness.SLOW : Fitness.FIT).stream()
                 .findFirst()
                 .ifPresent(successor -> {
                     // Writes wait during a transfer, so the pause doubles while transfers fail.
                     nextTransfer = ticks + transferPause;
                     transferPause = Math.min(2 * transferPause, 8 * STALLED_TICKS);
-                    succession.transfer(
-                            consensus,
-                            successor,
-                            spaceless ? "this member's log has no space" : "this member is stalled");
+                    succession.transfer(consensus, successor, reason);
                 });
     }
 

@@ -36,7 +36,7 @@ final class Succession {
     }
 
     static Fitness fitness(MemberProgress report) {
-        if (!report.getStall().isEmpty() || report.getLogLacksSpace()) {
+        if (!report.getStall().isEmpty() || report.getLogLacksSpace() || report.getDiverged()) {
             return Fitness.UNFIT;
         }
         return report.getSlow() ? Fitness.SLOW : Fitness.FIT;

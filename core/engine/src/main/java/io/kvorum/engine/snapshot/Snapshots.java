@@ -3,6 +3,7 @@ package io.kvorum.engine.snapshot;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.SnapshotLoading;
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.AppliedState;
 import io.kvorum.spi.consensus.SnapshotMeta;
@@ -57,6 +58,7 @@ public final class Snapshots implements Component {
     private final List<MeasuredSource> sources = new CopyOnWriteArrayList<>();
     private volatile IncomingSnapshot current;
     private volatile boolean closed;
+    private volatile Divergence divergence = Divergence.NONE;
     private volatile Consumer<String> onProblem = problem -> {};
     private OptionalLong warnedAt = OptionalLong.empty();
 
@@ -128,7 +130,7 @@ public final class Snapshots implements Component {
                         sources::remove))
                 .exceptionallyComposeAsync(
                         failure -> {
-                            if (closed) {
+                            if (closed || divergence.isPresent()) {
                                 return CompletableFuture.failedStage(failure);
                             }
                             LOG.warn(
@@ -145,6 +147,11 @@ public final class Snapshots implements Component {
     }
 
     private CompletionStage<SnapshotSource> prepare(MeasuredSource source) {
+        if (divergence.isPresent()) {
+            source.close();
+            return CompletableFuture.failedStage(
+                    new IllegalStateException("this member gives out no snapshot: " + divergence.description()));
+        }
         sources.add(source);
         CompletableFuture<SnapshotSource> measured = new CompletableFuture<>();
         measure(source, measured);
@@ -240,6 +247,16 @@ public final class Snapshots implements Component {
     private SnapshotProgress progress() {
         IncomingSnapshot incoming = current;
         return incoming != null && incoming.isActive() ? incoming.progress() : IDLE;
+    }
+
+    /** A copy of wrong data would count towards a majority, so the transfers in progress fail too. */
+    @Override
+    public void onDivergence(Divergence now) {
+        divergence = now;
+        if (now.isPresent()) {
+            // Closing waits for a read in progress.
+            sources.forEach(source -> runtime.schedule(lane, Duration.ZERO, source::close));
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kvorum.api.v2.KeyAnswer;
 import io.kvorum.api.v2.KeyError;
 import io.kvorum.api.v2.KeysV2.Wait;
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.divergence.Divergence;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.Signal;
@@ -37,6 +38,7 @@ public final class Waiters implements KeyListener, Component {
     private final Metrics.Counter requests;
     private volatile int count;
     private volatile boolean closed;
+    private boolean diverged;
 
     public Waiters(Lane applyLane, Metrics metrics, KeysV2Part keys) {
         this.keys = keys;
@@ -72,6 +74,12 @@ public final class Waiters implements KeyListener, Component {
     }
 
     @Override
+    public void onDivergence(Divergence divergence) {
+        diverged = divergence.isDiverged();
+        work();
+    }
+
+    @Override
     public void close() {
         closed = true;
         news.raise();
@@ -87,7 +95,7 @@ public final class Waiters implements KeyListener, Component {
         for (Waiter waiter = left.poll(); waiter != null; waiter = left.poll()) {
             waiting.remove(waiter);
         }
-        if (closed) {
+        if (closed || diverged) {
             waiting.removeAll().forEach(Waiter::end);
         }
         count = waiting.size();

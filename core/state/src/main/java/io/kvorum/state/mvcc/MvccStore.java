@@ -186,6 +186,11 @@ public final class MvccStore implements History {
         return current;
     }
 
+    /** The number of keys that exist at the {@link #currentRevision}. Apply lane. */
+    public long currentKeys() {
+        return index.live();
+    }
+
     /** The key space as of the newest published revision. Any thread but the apply lane's; may block as any read. */
     public ReadView view() {
         return view(RowMeter.NONE);
@@ -408,7 +413,8 @@ public final class MvccStore implements History {
         return metrics;
     }
 
-    long writerCompactRevision() {
+    /** The compaction revision, published or not; -1 for none. Apply lane. */
+    public long writerCompactRevision() {
         return compactRevision;
     }
 

@@ -14,6 +14,7 @@ import io.kvorum.e2e.RandomComparison;
 import io.kvorum.e2e.Requests;
 import io.kvorum.e2e.cluster.CheckedLoad;
 import io.kvorum.e2e.cluster.Clusters;
+import io.kvorum.e2e.cluster.Fingerprints;
 import io.kvorum.e2e.cluster.MixedReleaseCluster;
 import io.kvorum.server.process.LastRelease;
 import io.kvorum.server.process.ServerProcess;
@@ -59,10 +60,12 @@ final class LastReleaseIT {
                 mixed.restart(cluster.member(2), CURRENT);
                 checkWithLeader(cluster, cluster.member(3), load, "with an old leader and two new followers");
                 assertEqualHashes(cluster);
+                Fingerprints.assertComparedWithoutMismatch(cluster.member(2));
 
                 // The last old member is the leader, so it transfers leadership to a new one when it stops.
                 mixed.restart(cluster.member(3), CURRENT);
                 checkWithLeader(cluster, cluster.member(3), load, "after the upgrade");
+                cluster.members().forEach(Fingerprints::assertComparedWithoutMismatch);
                 load.stopAndVerify();
             }
 

@@ -85,6 +85,7 @@ public class FailuresIT {
                 return;
             }
             judgement.passFinally();
+            cluster.members().forEach(Fingerprints::assertComparedWithoutMismatch);
             // How long an election takes depends on the machine, so only the long form judges it.
             if (!ChosenParts.isRaft() || !Boolean.getBoolean(LONG_FORM)) {
                 return;

@@ -45,12 +45,14 @@ final class MixedPartsIT {
                 Load load = new Load(cluster, 1)) {
             load.awaitProgress("at the start");
             for (TestMember member : cluster.members()) {
+                Fingerprints.assertNoMismatch(member);
                 member.kill();
                 assertThat(member.process().exitStatus()).isEqualTo(ServerProcess.KILLED);
                 load.awaitProgress("without " + member.name());
                 member.launch();
                 member.awaitReady();
             }
+            cluster.members().forEach(Fingerprints::assertComparedWithoutMismatch);
             load.stopClients();
             new Judgement(cluster, load).passFinally();
 

@@ -78,6 +78,7 @@ final class RejoinIT {
     void noAcknowledgedWriteIsLost() {
         load.awaitProgress("after the replacement");
         judgement.passFinally();
+        cluster.members().forEach(Fingerprints::assertNoMismatch);
         assertThat(members()).hasSize(3).noneMatch(Member::getIsLearner);
     }
 

@@ -105,7 +105,7 @@ groups:
           summary: '{{ $value }} watchers on {{ $labels.instance }} have been lagging for 10 minutes.'
           description: >-
             Slow watchers read past events from the storage. Find the clients that do not consume their events fast enough,
-            or have them watch fewer keys. A compaction cancels watchers that still need the compacted revisions.
+            or have them watch fewer keys. They delay each compaction by up to 5 minutes, and are then cancelled.
 
       - alert: KvorumMemberKeepsFailing
         expr: kvorum_member_recent_replacements >= 2 and on (job, instance) etcd_server_is_leader == 1

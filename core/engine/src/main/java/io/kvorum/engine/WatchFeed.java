@@ -6,6 +6,8 @@ import io.kvorum.engine.watch.WatchHub;
 import io.kvorum.engine.watch.delivery.WatchLimits;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** Gives the watch hub the applied changes and the conditions that decide whether this member may serve watches. */
 final class WatchFeed implements Component {
@@ -49,6 +51,11 @@ final class WatchFeed implements Component {
     @Override
     public void onDivergence(Divergence divergence) {
         hub.corruption(core.progress.isCorrupt(core.self));
+    }
+
+    @Override
+    public CompletableFuture<?> beforeRemoval(long revision, BooleanSupplier awaited) {
+        return hub.beforeRemoval(revision, awaited);
     }
 
     @Override

@@ -15,7 +15,7 @@ import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.command.Operations;
 import io.kvorum.state.deferred.DeferringStorage;
 import io.kvorum.state.mvcc.HeapStorage;
-import io.kvorum.state.mvcc.key.KeySpan;
+import io.kvorum.state.mvcc.StoreFixture;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.part.Outcome;
@@ -85,15 +85,13 @@ final class LargeRevisionTest {
         assertThat(SpilledRows.areIn(rows)).isFalse();
         assertThat(deletion.revision()).isEqualTo(before + 1);
         assertThat(deletion.large()).isTrue();
-        assertThat(deletion.span())
-                .hasValue(new KeySpan(ByteString.copyFromUtf8(key(0)), ByteString.copyFromUtf8(key(KEYS - 1))));
         assertThat(deletion.changes().stream()
                         .map(change -> change.key().toStringUtf8())
                         .toList())
                 .isEqualTo(IntStream.range(0, KEYS)
                         .mapToObj(LargeRevisionTest::key)
                         .toList());
-        assertThat(state.keys().changesSince(before, 10, 1_000))
+        assertThat(StoreFixture.changesSince(state.keys(), before))
                 .extracting(revision -> revision.changes().size())
                 .containsExactly(KEYS % 128, KEYS);
     }

@@ -110,7 +110,7 @@ public final class Applier implements ReplicatedStateMachine {
                 readLanes,
                 durability,
                 () -> deferred != null && deferred.isFull(),
-                () -> components.onCompacted());
+                () -> components);
         this.hashes = new EntryHashes(lane, state, readLanes);
         this.slowLane = runtime.lane("snapshot", 16, LaneKind.BACKGROUND);
         this.snapshots =

@@ -2,6 +2,7 @@ package io.kvorum.engine.apply;
 
 import io.kvorum.engine.admission.Outcomes;
 import io.kvorum.engine.admission.Pending;
+import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.read.ReadLanes;
 import io.kvorum.spi.runtime.Lane;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Removes what a compaction leaves below, in small steps between the writes (R104), and answers those who asked to wait
@@ -30,11 +32,17 @@ final class CompactionRunner {
     private final ReadLanes readLanes;
     private final Durability durability;
     private final BooleanSupplier waitsForLog;
-    private final Runnable onFinished;
+    private final Supplier<Component> components;
     private final List<Pending<?, ?>> waiters = new ArrayList<>();
     private final WriteBatch batch = new WriteBatch();
     private final CompactionMeters meters;
     private boolean running;
+
+    /** Whether {@link #waiters} has any, for other threads. */
+    private volatile boolean awaited;
+
+    /** The compaction revision up to which the components have allowed the removal. */
+    private long allowed = -1;
 
     CompactionRunner(
             EngineConfig config,
@@ -45,7 +53,7 @@ final class CompactionRunner {
             ReadLanes readLanes,
             Durability durability,
             BooleanSupplier waitsForLog,
-            Runnable onFinished) {
+            Supplier<Component> components) {
         this.config = config;
         this.runtime = runtime;
         this.lane = lane;
@@ -54,7 +62,7 @@ final class CompactionRunner {
         this.readLanes = readLanes;
         this.durability = durability;
         this.waitsForLog = waitsForLog;
-        this.onFinished = onFinished;
+        this.components = components;
         this.meters = new CompactionMeters(runtime);
     }
 
@@ -66,6 +74,7 @@ final class CompactionRunner {
     /** Keeps a caller, whose outcome is noted, until nothing is left to be removed. */
     void await(Pending<?, ?> pending) {
         waiters.add(pending);
+        awaited = true;
     }
 
     /** After each publication: begins if there is something to do. */
@@ -91,6 +100,15 @@ final class CompactionRunner {
             // HashKV at its revision computes a fresh hash.
             store.skipCompactionHashes();
         }
+        long target = store.nextRemoval();
+        if (target > allowed) {
+            allowed = target;
+            components
+                    .get()
+                    .beforeRemoval(target, () -> awaited)
+                    .thenRun(() -> runtime.schedule(lane, Duration.ZERO, this::step));
+            return;
+        }
         removeSome();
         if (store.isCompactionPending()) {
             scheduleStep();
@@ -98,7 +116,7 @@ final class CompactionRunner {
             running = false;
             meters.end();
             answerWaiters();
-            onFinished.run();
+            components.get().onCompacted();
         }
     }
 
@@ -132,6 +150,7 @@ final class CompactionRunner {
         }
         List<Pending<?, ?>> answered = List.copyOf(waiters);
         waiters.clear();
+        awaited = false;
         durability.request().thenAccept(index -> {
             Outcomes outcomes = new Outcomes();
             answered.forEach(outcomes::add);

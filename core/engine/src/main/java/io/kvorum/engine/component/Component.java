@@ -6,6 +6,8 @@ import io.kvorum.spi.MemberId;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * A task of a member besides applying the log. {@link Components} calls all components in the order in which the engine lists them. No
@@ -25,6 +27,16 @@ public interface Component {
      * @param context the context that was proposed with the change
      */
     default void onMembershipApplied(Bytes context) {}
+
+    /**
+     * The rows that a published compaction has made obsolete are removed once the result has completed, on any thread. It must complete
+     * within a bounded time.
+     *
+     * @param awaited whether a request waits for the removal; any thread
+     */
+    default CompletableFuture<?> beforeRemoval(long revision, BooleanSupplier awaited) {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /** All revisions that compactions have made obsolete have been removed. */
     default void onCompacted() {}

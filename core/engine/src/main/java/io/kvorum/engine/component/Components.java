@@ -7,6 +7,8 @@ import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** All components of a member, notified in the order in which they were added. */
 public final class Components implements Component {
@@ -27,6 +29,13 @@ public final class Components implements Component {
     @Override
     public void onMembershipApplied(Bytes context) {
         all.forEach(component -> component.onMembershipApplied(context));
+    }
+
+    @Override
+    public CompletableFuture<?> beforeRemoval(long revision, BooleanSupplier awaited) {
+        return CompletableFuture.allOf(all.stream()
+                .map(component -> component.beforeRemoval(revision, awaited))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override

@@ -10,13 +10,10 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import io.kvorum.state.mvcc.History;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -24,24 +21,18 @@ import java.util.function.Supplier;
 /**
  * Brings lagging watchers forward through history until they can join the fan-out. Watch lane, but for the reads.
  *
- * <p>The watcher that waited longest sets where a walk begins, and whoever stands within its window comes along. A watcher
- * whose stream has no room is parked there and costs nothing. A long walk runs on a lane of its own; the last stretch is
- * walked on the watch lane, where no revision can come in between, so that catching up ends however fast writes come.
+ * <p>Each {@link SharedRead} reads only what its watchers want. A watcher whose stream has no room is parked there and costs nothing.
+ * Reads run on a lane of their own, but the last stretch is read on the watch lane, where no revision can come in between, so that
+ * catching up ends however fast writes come.
  */
 final class CatchUp {
-    /** Revisions that may be walked on the watch lane itself. */
-    private static final int SHORT_WALK = 64;
+    /** Revisions that may be read on the watch lane itself. */
+    private static final int SHORT_READ = 64;
 
-    /** The same for a watcher that lacks only what was written during its last walk, which under load is more than a short walk. */
-    private static final int FINAL_WALK = 1_000;
+    /** Interests that leave the queue in one turn of the lane. */
+    private static final int READS_PER_TURN = 256;
 
-    /** Different wishes that one walk serves. */
-    private static final int GROUPS_MAX = 256;
-
-    /** Short walks in one turn of the lane. */
-    private static final int SHORT_WALKS_PER_TURN = 64;
-
-    /** The lane for catching up serves watches alone, and one walk is under way: a refusal means a node that ends. */
+    /** The lane for catching up serves watches alone, and one round is under way: a refusal means a node that ends. */
     private static final int LANE_CAPACITY = 64;
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
@@ -62,9 +53,9 @@ final class CatchUp {
     /** Sessions whose watchers are parked as all streams together have too much under way. */
     private final Set<WatchSession> starved = new LinkedHashSet<>();
 
-    private ArrayDeque<Watcher> ready = new ArrayDeque<>();
+    private final CatchUpQueue ready = new CatchUpQueue();
     private boolean reading;
-    private volatile CatchUpRead finished;
+    private volatile CatchUpRound finished;
     private int lagging;
 
     /** @param news wakes the watch lane, whose turn ends in {@link #work} */
@@ -122,7 +113,7 @@ final class CatchUp {
         }
     }
 
-    /** Takes in a finished walk and begins the next. */
+    /** Takes in a finished round and begins the next. */
     void work() {
         if (!starved.isEmpty() && !memory.isAwaited()) {
             List<WatchSession> waking = new ArrayList<>(starved);
@@ -130,100 +121,99 @@ final class CatchUp {
             waking.forEach(this::unpark);
         }
         large.work();
-        CatchUpRead walk = finished;
-        if (walk != null) {
+        CatchUpRound round = finished;
+        if (round != null) {
             finished = null;
             reading = false;
-            finish(walk);
+            finish(round);
         }
-        for (int i = 0; !reading && !ready.isEmpty(); i++) {
-            if (i == SHORT_WALKS_PER_TURN) {
-                news.raise();
-                return;
-            }
+        if (!reading && !ready.isEmpty()) {
             begin();
+        }
+        if (!reading && !ready.isEmpty()) {
+            news.raise();
         }
     }
 
     private void begin() {
-        Map<CatchUpGroup.Key, CatchUpGroup> groups = new LinkedHashMap<>();
-        ArrayDeque<Watcher> later = new ArrayDeque<>();
-        long from = 0;
-        int onLaneMax = SHORT_WALK;
-        for (Watcher watcher = ready.poll(); watcher != null; watcher = ready.poll()) {
-            if (watcher.state != Watcher.State.LAGGING) {
-                continue;
-            }
-            if (!watcher.session.hasRoom(watcher)) {
-                park(watcher);
-                continue;
-            }
-            if (watcher.nextChange != Watcher.NO_CHANGE) {
-                large.add(watcher);
-                continue;
-            }
-            if (groups.isEmpty()) {
-                from = watcher.next;
-                onLaneMax = watcher.reachedEnd ? FINAL_WALK : SHORT_WALK;
-            }
-            CatchUpGroup.Key key = new CatchUpGroup.Key(watcher.interval, watcher.form, watcher.next);
-            boolean near = watcher.next >= from && watcher.next - from < CatchUpRead.WINDOW;
-            if (near && (groups.size() < GROUPS_MAX || groups.containsKey(key))) {
-                groups.computeIfAbsent(key, CatchUpGroup::new).add(watcher);
-            } else {
-                later.add(watcher);
+        CatchUpRound near = new CatchUpRound();
+        CatchUpRound far = new CatchUpRound();
+        for (int i = 0; i < READS_PER_TURN && !ready.isEmpty(); i++) {
+            List<Watcher> watchers = ready.remove();
+            watchers.removeIf(this::divert);
+            if (!watchers.isEmpty()) {
+                Watcher first = watchers.get(0);
+                boolean isNear = first.reachedEnd || history.publishedRevision() - first.next < SHORT_READ;
+                (isNear ? near : far).add(new SharedRead(Interest.of(first), watchers));
             }
         }
-        ready.addAll(later);
-        if (groups.isEmpty()) {
-            return;
+        if (!near.isEmpty()) {
+            near.run(history, limits, runtime.clock());
+            finish(near);
         }
-        CatchUpRead walk = new CatchUpRead(history, groups.values(), limits);
-        if (history.publishedRevision() - from < onLaneMax && walk.runShort()) {
-            finish(walk);
-        } else {
+        if (!far.isEmpty()) {
             reading = true;
-            read(walk);
+            read(far);
         }
     }
 
-    private void read(CatchUpRead walk) {
+    /** Deals with a queued watcher that needs something else than a read of whole revisions, and returns whether it is one. */
+    private boolean divert(Watcher watcher) {
+        if (watcher.state != Watcher.State.LAGGING) {
+            return true;
+        }
+        if (!watcher.session.hasRoom(watcher)) {
+            park(watcher);
+        } else if (watcher.next < Interest.of(watcher).oldestRevision(history)) {
+            cancelAsCompacted(watcher, history.compactRevision());
+        } else if (watcher.nextChange != Watcher.NO_CHANGE) {
+            large.add(watcher);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void read(CatchUpRound round) {
         boolean accepted = readLane.offer(() -> {
-            walk.run();
-            finished = walk;
+            round.run(history, limits, runtime.clock());
+            finished = round;
             news.raise();
         });
         if (!accepted) {
-            runtime.schedule(watchLane, RETRY_INTERVAL, () -> read(walk));
+            runtime.schedule(watchLane, RETRY_INTERVAL, () -> read(round));
         }
     }
 
-    private void finish(CatchUpRead walk) {
+    private void finish(CatchUpRound round) {
         beforeSending();
-        Header base = header.get();
-        // A group that the walk has not reached is queued first, or it would wait for all watchers behind it to catch
-        // up.
-        List<CatchUpGroup> groups = new ArrayList<>(walk.groups());
-        groups.sort(Comparator.comparing(group -> group.through() >= group.next()));
-        for (CatchUpGroup group : groups) {
-            EncodedEvents block = group.block();
-            Header groupHeader = base.withRevision(walk.headerRevision(group));
-            for (Watcher watcher : group.members()) {
-                if (watcher.state != Watcher.State.LAGGING) {
-                    continue;
-                }
-                if (group.compactRevision() != 0) {
-                    cancelAsCompacted(watcher, group.compactRevision());
-                } else if (group.isOversized()) {
-                    watcher.next = group.through() + 1;
-                    continueAt(watcher, 0);
-                } else if (!block.isEmpty() && !watcher.session.sendEvents(watcher, groupHeader, block)) {
-                    parkOrStarve(watcher);
+        for (SharedRead read : round.finish(ready)) {
+            // Watchers that the read has not reached are queued first, or they would wait until the others have caught
+            // up.
+            List<Watcher> served = new ArrayList<>();
+            for (Watcher watcher : read.watchers()) {
+                if (read.serves(watcher.next)) {
+                    served.add(watcher);
                 } else {
-                    watcher.reachedEnd = walk.reachedEnd(group);
-                    advance(watcher, group.through() + 1);
+                    ready.add(watcher);
                 }
             }
+            served.removeIf(watcher -> watcher.state != Watcher.State.LAGGING);
+            served.sort(Comparator.comparingLong(watcher -> watcher.next));
+            Header responseHeader = header.get().withRevision(read.published());
+            served.forEach(watcher -> send(read, responseHeader, watcher));
+        }
+    }
+
+    private void send(SharedRead read, Header responseHeader, Watcher watcher) {
+        EncodedEvents events = read.eventsFrom(watcher.next);
+        if (read.isOversized()) {
+            watcher.next = read.end();
+            continueAt(watcher, 0, read.published());
+        } else if (!events.isEmpty() && !watcher.session.sendEvents(watcher, responseHeader, events)) {
+            parkOrStarve(watcher);
+        } else {
+            advance(watcher, read.end(), read.published());
         }
     }
 
@@ -245,10 +235,10 @@ final class CatchUp {
     }
 
     /** Continues within the watcher's next revision, or after it for {@link Watcher#NO_CHANGE}. */
-    void continueAt(Watcher watcher, int change) {
+    void continueAt(Watcher watcher, int change, long headerRevision) {
         if (change == Watcher.NO_CHANGE) {
             endFragments(watcher);
-            advance(watcher, watcher.next + 1);
+            advance(watcher, watcher.next + 1, headerRevision);
         } else {
             watcher.nextChange = change;
             ready.add(watcher);
@@ -263,9 +253,11 @@ final class CatchUp {
         watcher.nextChange = Watcher.NO_CHANGE;
     }
 
-    private void advance(Watcher watcher, long next) {
-        watcher.next = Math.max(watcher.next, next);
-        if (watcher.next > live.delivered()) {
+    /** @param headerRevision of the latest response, which those of the fan-out must not go below */
+    private void advance(Watcher watcher, long next, long headerRevision) {
+        watcher.next = next;
+        watcher.reachedEnd = next > headerRevision;
+        if (watcher.reachedEnd && next > live.delivered()) {
             lagging--;
             live.add(watcher);
         } else {
@@ -275,7 +267,7 @@ final class CatchUp {
 
     void parkOrStarve(Watcher watcher) {
         if (watcher.session.hasRoom(watcher)) {
-            watcher.session.park(watcher);
+            setAside(watcher);
             starved.add(watcher.session);
             memory.awaitRoom();
         } else {
@@ -284,11 +276,18 @@ final class CatchUp {
     }
 
     private void park(Watcher watcher) {
-        watcher.session.park(watcher);
+        setAside(watcher);
         if (!watcher.session.outbox().isReservedForOther(watcher.id)
                 && watcher.session.outbox().awaitRoom()) {
             unpark(watcher.session);
         }
+    }
+
+    /** Also starts the time after which {@link RemovalGate} no longer waits for the stream. */
+    private void setAside(Watcher watcher) {
+        watcher.reachedEnd = false;
+        watcher.session.park(watcher);
+        watcher.session.outbox().idleNanoseconds(runtime.clock().nanoseconds());
     }
 
     /** Watchers that the fan-out could not serve. */

@@ -6,12 +6,10 @@ import io.kvorum.api.answer.EncodedEvents;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.WatchResponse;
-import io.kvorum.engine.watch.event.EventForm;
-import io.kvorum.engine.watch.event.RevisionEncoder;
 import io.kvorum.state.mvcc.History;
-import io.kvorum.state.mvcc.key.Change;
-import io.kvorum.state.mvcc.key.ChangeRun;
+import io.kvorum.state.mvcc.key.PastChange;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -24,8 +22,7 @@ final class LargeRead {
     private static final int PART_BYTES = 256 << 10;
 
     private final History history;
-    private final WatchInterval interval;
-    private final int form;
+    private final Interest interest;
     private final long revision;
 
     private final List<EncodedEvents> parts = new ArrayList<>();
@@ -37,15 +34,14 @@ final class LargeRead {
 
     LargeRead(History history, Watcher watcher) {
         this.history = history;
-        this.interval = watcher.interval;
-        this.form = watcher.form;
+        this.interest = Interest.of(watcher);
         this.revision = watcher.next;
         this.nextChange = watcher.nextChange;
     }
 
     /** Whether the watcher needs the same events. */
     boolean serves(Watcher watcher) {
-        return watcher.next == revision && watcher.form == form && watcher.interval.equals(interval);
+        return watcher.next == revision && Interest.of(watcher).equals(interest);
     }
 
     long revision() {
@@ -93,15 +89,11 @@ final class LargeRead {
     /** Returns the sub-revision of the first event that the visitor rejects, or {@link Watcher#NO_CHANGE}. */
     private int visit(Predicate<ByteString> visitor) {
         try {
-            ChangeRun run = history.changesOf(revision, nextChange);
-            for (; !run.changes().isEmpty(); run = history.changesOf(revision, run.end())) {
-                for (int i = 0; i < run.changes().size(); i++) {
-                    Change change = run.changes().get(i);
-                    if (interval.contains(change.key().toByteArray())
-                            && !EventForm.drops(form, change)
-                            && !visitor.test(event(change))) {
-                        return run.first() + i;
-                    }
+            Iterator<PastChange> changes = interest.changes(history, revision, nextChange, revision);
+            while (changes.hasNext()) {
+                PastChange change = changes.next();
+                if (!visitor.test(interest.event(history, change))) {
+                    return change.sub();
                 }
             }
         } catch (KvorumException failure) {
@@ -111,11 +103,6 @@ final class LargeRead {
             compacted = true;
         }
         return Watcher.NO_CHANGE;
-    }
-
-    private ByteString event(Change change) {
-        ByteString previous = EventForm.withPrevious(form) ? RevisionEncoder.previous(history, change, revision) : null;
-        return RevisionEncoder.encode(change, revision, previous);
     }
 
     /** Whether a compaction has removed the revision, so that there is no result. */

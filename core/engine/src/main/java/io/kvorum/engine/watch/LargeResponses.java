@@ -189,7 +189,7 @@ final class LargeResponses {
                                 watcher, responseHeader, events, read.nextChange() != Watcher.NO_CHANGE)) {
                     catchUp.parkOrStarve(watcher);
                 } else {
-                    catchUp.continueAt(watcher, read.nextChange());
+                    catchUp.continueAt(watcher, read.nextChange(), responseHeader.revision());
                 }
             }
             budget.give(taken);

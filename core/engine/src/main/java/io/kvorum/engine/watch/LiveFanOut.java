@@ -24,7 +24,7 @@ final class LiveFanOut {
     private long delivered;
 
     LiveFanOut(History history) {
-        this.history = history;
+        this.history = history.retained();
     }
 
     /** The newest revision that every synced watcher has got, as far as it wants it. */
@@ -43,6 +43,7 @@ final class LiveFanOut {
 
     void add(Watcher watcher) {
         watcher.state = Watcher.State.SYNCED;
+        watcher.wasSynced = true;
         index.add(watcher);
     }
 

@@ -24,13 +24,16 @@ import io.kvorum.spi.runtime.Signal;
 import io.kvorum.state.mvcc.History;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -63,6 +66,7 @@ public final class WatchHub implements Watch {
     private final ProgressNotices notices;
     private final WatcherControl control;
     private final WatchAccess access;
+    private final RemovalGate removals;
     private final PublishedQueue published;
     private final WatchMeters meters;
     private final SendTimes times;
@@ -105,6 +109,7 @@ public final class WatchHub implements Watch {
                 runtime, lane, history, live, header, limits.progressInterval(), times, this::sendOff);
         this.control = new WatcherControl(history, live, catchUp, notices, header, guard, limits);
         this.access = new WatchAccess(guard, runtime.clock(), sessions, control, this::end);
+        this.removals = new RemovalGate(runtime, lane, news, history, live, sessions);
         this.published = new PublishedQueue(limits.publishedBytesMax());
         Metrics metrics = runtime.metrics();
         this.meters = new WatchMeters(metrics, openStreams::get, control::watchers, published::changes);
@@ -159,6 +164,15 @@ public final class WatchHub implements Watch {
         }
     }
 
+    /**
+     * Completes when the rows of a published compaction may be removed. Any thread; one removal at a time.
+     *
+     * @param awaited whether a request waits for the removal; called on the watch lane
+     */
+    public CompletableFuture<Void> beforeRemoval(long revision, BooleanSupplier awaited) {
+        return removals.await(revision, awaited);
+    }
+
     /** A snapshot was installed and published: watchers go on from where they were (R191). Any lane. */
     public void onReset() {
         reset = true;
@@ -180,6 +194,7 @@ public final class WatchHub implements Watch {
         }
         access.review();
         catchUp.work();
+        removals.work();
         notices.answerRequests();
         sendOff();
         meters.setLagging(catchUp.lagging());
@@ -221,7 +236,7 @@ public final class WatchHub implements Watch {
             jumpTo(revision - 1);
         }
         if (changes.large()) {
-            jumpTo(revision, changes.span().map(WatchInterval::overlapping).orElse(interval -> true));
+            jumpTo(revision);
             return;
         }
         live.fanOut(changes, header.get().withRevision(revision), refused);
@@ -233,10 +248,10 @@ public final class WatchHub implements Watch {
 
     /** Goes on behind revisions that will not come: whoever wants them reads them from history. */
     private void jumpTo(long revision) {
-        jumpTo(revision, interval -> true);
-    }
-
-    private void jumpTo(long revision, Predicate<WatchInterval> affected) {
+        long first = live.delivered() + 1;
+        Map<Interest, Boolean> known = new HashMap<>();
+        Predicate<Interest> affected = interest ->
+                known.computeIfAbsent(interest, absent -> interest.mayHaveChanges(history, first, revision));
         for (WatchSession session : sessions) {
             control.fallBehind(session, revision, affected);
         }

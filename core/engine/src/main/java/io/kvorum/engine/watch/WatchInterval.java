@@ -1,9 +1,7 @@
 package io.kvorum.engine.watch;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.state.mvcc.key.KeySpan;
 import java.util.Arrays;
-import java.util.function.Predicate;
 
 /**
  * The keys that a watcher looks at (R8, R164). Equal if built from the same bytes. Immutable.
@@ -70,15 +68,6 @@ final class WatchInterval {
             return Arrays.equals(from, other);
         }
         return Arrays.compareUnsigned(from, other) <= 0 && (to == null || Arrays.compareUnsigned(other, to) < 0);
-    }
-
-    /** Tests whether an interval has a key within the span. */
-    static Predicate<WatchInterval> overlapping(KeySpan span) {
-        byte[] lowest = span.lowest().toByteArray();
-        byte[] highest = span.highest().toByteArray();
-        return interval -> interval.contains(lowest)
-                || Arrays.compareUnsigned(lowest, interval.from) <= 0
-                        && Arrays.compareUnsigned(interval.from, highest) <= 0;
     }
 
     @Override

@@ -38,6 +38,8 @@ final class Watcher {
 
     /** Whether its last catch-up read came to the end of the history. */
     boolean reachedEnd;
+    /** Whether it has ever been in sync; compactions then wait for it. */
+    boolean wasSynced;
     /** Whether no event was sent since the last progress tick (R183). */
     boolean quiet = true;
     /** Where it stands in the index. */

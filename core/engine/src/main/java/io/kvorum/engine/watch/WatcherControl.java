@@ -83,7 +83,7 @@ final class WatcherControl {
         watchers++;
         watcherBytes += interval.memoryBytes();
         session.outbox().submit(WatchAnswer.created(now, id));
-        if (watcher.next > live.delivered()) {
+        if (watcher.next > live.delivered() && watcher.next >= history.compactRevision()) {
             live.add(watcher);
         } else {
             catchUp.add(watcher);
@@ -154,11 +154,11 @@ final class WatcherControl {
     }
 
     /** A synced watcher that wants revisions which the fan-out will not bring becomes a lagging one. */
-    void fallBehind(WatchSession session, long newest, Predicate<WatchInterval> affected) {
+    void fallBehind(WatchSession session, long newest, Predicate<Interest> affected) {
         for (Watcher watcher : session.watchers()) {
             if (watcher.state == Watcher.State.SYNCED) {
                 watcher.next = Math.max(watcher.next, live.delivered() + 1);
-                if (watcher.next <= newest && affected.test(watcher.interval)) {
+                if (watcher.next <= newest && affected.test(Interest.of(watcher))) {
                     live.remove(watcher);
                     catchUp.add(watcher);
                 }

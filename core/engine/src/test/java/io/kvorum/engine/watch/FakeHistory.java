@@ -6,34 +6,31 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.mvccpb.KeyValue;
 import io.kvorum.state.mvcc.History;
 import io.kvorum.state.mvcc.key.Change;
-import io.kvorum.state.mvcc.key.ChangeRun;
-import io.kvorum.state.mvcc.key.KeySpan;
+import io.kvorum.state.mvcc.key.ChangeQuery;
+import io.kvorum.state.mvcc.key.PastChange;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** A store that keeps every revision in memory; thread-safe by one lock. */
 final class FakeHistory implements History {
-    static final int RUN_CHANGES = 100;
-
     private final TreeMap<Long, RevisionChanges> revisions = new TreeMap<>();
     private final Map<String, TreeMap<Long, KeyValue>> rows = new HashMap<>();
     private long published = 1;
     private long compacted = -1;
     private int scans;
-    private int revisionsRead;
 
     /** Revisions with so many changes are large. */
     int largeFrom = Integer.MAX_VALUE;
 
-    int runsRead;
+    int changesRead;
     int previousValuesRead;
 
-    /** Runs at the end of each {@link #changesSince}. */
+    /** Runs at the end of each {@link #changes}. */
     Runnable afterRead = () -> {};
 
     /** Publishes one revision of puts ({@code key=value}) and deletions ({@code -key}). */
@@ -43,9 +40,7 @@ final class FakeHistory implements History {
         for (String operation : operations) {
             changes.add(operation.startsWith("-") ? delete(operation.substring(1)) : put(operation));
         }
-        RevisionChanges revision = changes.size() >= largeFrom
-                ? new RevisionChanges(published, List.copyOf(changes), true, Optional.of(KeySpan.of(changes)))
-                : new RevisionChanges(published, List.copyOf(changes));
+        RevisionChanges revision = new RevisionChanges(published, List.copyOf(changes), changes.size() >= largeFrom);
         revisions.put(published, revision);
         return revision;
     }
@@ -88,10 +83,6 @@ final class FakeHistory implements History {
         return new ArrayList<>(revisions.values());
     }
 
-    synchronized int revisionsRead() {
-        return revisionsRead;
-    }
-
     synchronized int scans() {
         return scans;
     }
@@ -107,33 +98,38 @@ final class FakeHistory implements History {
     }
 
     @Override
-    public synchronized List<RevisionChanges> changesSince(long fromRevision, int revisionsMax, int changesMax) {
-        scans++;
-        if (fromRevision < compacted) {
-            throw new KvorumException(ErrorCode.COMPACTED);
-        }
-        List<RevisionChanges> found = new ArrayList<>();
-        int changes = 0;
-        for (RevisionChanges revision : revisions.tailMap(fromRevision).values()) {
-            if (found.size() == revisionsMax || changes >= changesMax) {
-                break;
-            }
-            found.add(revision);
-            changes += revision.changes().size();
-        }
-        revisionsRead += found.size();
-        afterRead.run();
-        return found;
+    public History retained() {
+        return this;
     }
 
     @Override
-    public synchronized ChangeRun changesOf(long revision, int fromSub) {
-        if (revision < compacted) {
+    public synchronized Iterator<PastChange> changes(ChangeQuery query) {
+        scans++;
+        if (query.firstRevision() < compacted) {
             throw new KvorumException(ErrorCode.COMPACTED);
         }
-        runsRead++;
-        List<Change> all = revisions.get(revision).changes();
-        return new ChangeRun(fromSub, all.subList(fromSub, Math.min(all.size(), fromSub + RUN_CHANGES)));
+        List<PastChange> found = find(query);
+        afterRead.run();
+        return found.stream().peek(change -> changesRead++).iterator();
+    }
+
+    @Override
+    public synchronized boolean mayHaveChanges(ChangeQuery query) {
+        return !find(query).isEmpty();
+    }
+
+    private List<PastChange> find(ChangeQuery query) {
+        List<PastChange> found = new ArrayList<>();
+        revisions.subMap(query.firstRevision(), query.lastRevision() + 1).forEach((number, revision) -> {
+            int first = number == query.firstRevision() ? query.firstSub() : 0;
+            for (int sub = first; sub < revision.changes().size(); sub++) {
+                Change change = revision.changes().get(sub);
+                if (query.accepts(change.key(), change.isDeletion())) {
+                    found.add(new PastChange(number, sub, change));
+                }
+            }
+        });
+        return found;
     }
 
     @Override

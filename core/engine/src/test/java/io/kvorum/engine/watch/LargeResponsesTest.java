@@ -145,12 +145,12 @@ final class LargeResponsesTest {
     }
 
     @Test
-    void watchersOfFewKeysShareOnePassOverALargeRevision() {
+    void watchersOfFewKeysReadOnlyTheirPartOfALargeRevision() {
         NAMES.subList(0, 200).forEach(client::watch);
         deleteAll(true);
 
         assertThat(client.take()).hasSize(200).contains("#7 @302 -k1007/302");
-        assertThat(world.history.runsRead).isLessThanOrEqualTo(KEYS / FakeHistory.RUN_CHANGES + 1);
+        assertThat(world.history.changesRead).isEqualTo(200);
     }
 
     @Test
@@ -165,7 +165,7 @@ final class LargeResponsesTest {
         world.settle();
 
         assertThat(client.take()).containsExactly("#0 @303 other=1/303");
-        assertThat(world.history.runsRead).isZero();
+        assertThat(world.history.changesRead).isZero();
     }
 
     @Test

@@ -70,7 +70,7 @@ class WatchThroughputTest {
         world.settle();
 
         assertThat(revisions(client, 0)).isEqualTo(range(2, 1_001));
-        assertThat(world.history.revisionsRead()).isLessThan(1_400);
+        assertThat(world.history.changesRead).isLessThan(1_400);
     }
 
     @Test

@@ -35,6 +35,9 @@ final class Compaction {
     private boolean undrained;
     private volatile long finished = NEVER;
 
+    /** The newest compaction revision for which something may have been removed. */
+    private volatile long begun = NEVER;
+
     /** Which compaction revision the present pass over the index is for. */
     private long pass = NEVER;
 
@@ -57,6 +60,7 @@ final class Compaction {
     long restore(StorageBackend backend) {
         scheduled = scheduledIn(backend);
         finished = finishedIn(backend);
+        begun = scheduled;
         pass = NEVER;
         position = null;
         obsolete.clear();
@@ -114,6 +118,11 @@ final class Compaction {
     }
 
     /** Any thread. */
+    long begun() {
+        return begun;
+    }
+
+    /** Any thread. */
     long bufferedBytes() {
         return bufferedBytes;
     }
@@ -145,6 +154,15 @@ final class Compaction {
         return pass == NEVER ? published : pass;
     }
 
+    /** The same, but the target no longer moves with later compactions. */
+    long choosePass(long published) {
+        if (pass == NEVER && finished < published) {
+            pass = published;
+            position = null;
+        }
+        return target(published);
+    }
+
     /**
      * Removes some revisions.
      *
@@ -155,10 +173,7 @@ final class Compaction {
         if (finished >= published) {
             return 0;
         }
-        if (pass == NEVER) {
-            pass = published;
-            position = null;
-        }
+        begun = choosePass(published);
         if (!deleting) {
             int removalsMax = (int) Math.min(Integer.MAX_VALUE, (long) INDEX_REMOVALS_PER_ROW * revisionsMax);
             position = index.compact(position, new IndexCompactor(pass, removalsMax, obsolete::add));

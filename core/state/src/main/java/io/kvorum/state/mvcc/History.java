@@ -1,9 +1,9 @@
 package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.state.mvcc.key.ChangeRun;
-import io.kvorum.state.mvcc.key.RevisionChanges;
-import java.util.List;
+import io.kvorum.state.mvcc.key.ChangeQuery;
+import io.kvorum.state.mvcc.key.PastChange;
+import java.util.Iterator;
 
 /** What was changed when, for readers on any thread. */
 public interface History {
@@ -14,22 +14,19 @@ public interface History {
     long compactRevision();
 
     /**
-     * Whole revisions in ascending order, from {@code fromRevision} on up to {@link #publishedRevision()}; at least one if
-     * there is one, and not many more changes than {@code changesMax}, nor many megabytes. The last one may be
-     * {@linkplain RevisionChanges#large large}. May block for the disk.
-     *
-     * @throws io.kvorum.api.error.KvorumException COMPACTED if {@code fromRevision} is below the compaction revision, also when
-     *     it became so while reading
+     * The same history, but compacted revisions stay readable until the removal of their rows begins. Its {@link #compactRevision} is
+     * that of the latest removal.
      */
-    List<RevisionChanges> changesSince(long fromRevision, int revisionsMax, int changesMax);
+    History retained();
 
     /**
-     * The next changes of a published revision, from a sub-revision on; a fraction of a megabyte, or a single change. May block for the
-     * disk.
-     *
-     * @throws io.kvorum.api.error.KvorumException COMPACTED as {@link #changesSince} does
+     * The changes that a query wants, in ascending order. They are read as the iterator advances, which may block for the disk, and
+     * throws COMPACTED once the revisions that are still unread begin below the compaction revision.
      */
-    ChangeRun changesOf(long revision, int fromSub);
+    Iterator<PastChange> changes(ChangeQuery query);
+
+    /** Returns false only if the query certainly finds no change. It reads no row, and gives up on a large key range. */
+    boolean mayHaveChanges(ChangeQuery query);
 
     /**
      * The pair of {@code key} as of {@code revision} in wire form, or null if there was none or it cannot be read any

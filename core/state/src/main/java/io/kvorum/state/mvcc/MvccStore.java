@@ -16,9 +16,9 @@ import io.kvorum.state.mvcc.index.KeyIndex;
 import io.kvorum.state.mvcc.index.PagedSelections;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
-import io.kvorum.state.mvcc.key.ChangeRun;
+import io.kvorum.state.mvcc.key.ChangeQuery;
 import io.kvorum.state.mvcc.key.KeyInterval;
-import io.kvorum.state.mvcc.key.KeySpan;
+import io.kvorum.state.mvcc.key.PastChange;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.FetchedRows;
 import io.kvorum.state.mvcc.row.LeaseFilter;
@@ -29,6 +29,7 @@ import io.kvorum.state.mvcc.row.RowReader;
 import io.kvorum.state.mvcc.row.SpilledRows;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -61,6 +62,7 @@ public final class MvccStore implements History {
     private final Compaction compaction;
     private final KeyHasher hasher;
     private final HistoryReader historyReader;
+    private final HistoryReader retainedHistory;
     private final PagedSelections pages = new PagedSelections(index);
 
     private volatile long published = FIRST_REVISION;
@@ -88,7 +90,8 @@ public final class MvccStore implements History {
         this.compaction = new Compaction(index);
         this.metrics = new MvccMetrics(metrics, this, compaction);
         this.hasher = new KeyHasher(this, backend, index);
-        this.historyReader = new HistoryReader(this, backend);
+        this.historyReader = new HistoryReader(this, backend, this::compactRevision);
+        this.retainedHistory = new HistoryReader(this, backend, compaction::begun);
     }
 
     /** The keyspaces that the storage must be opened with. */
@@ -265,13 +268,18 @@ public final class MvccStore implements History {
     }
 
     @Override
-    public List<RevisionChanges> changesSince(long fromRevision, int revisionsMax, int changesMax) {
-        return historyReader.changesSince(fromRevision, revisionsMax, changesMax);
+    public History retained() {
+        return retainedHistory;
     }
 
     @Override
-    public ChangeRun changesOf(long revision, int fromSub) {
-        return historyReader.run(revision, fromSub);
+    public Iterator<PastChange> changes(ChangeQuery query) {
+        return historyReader.changes(query);
+    }
+
+    @Override
+    public boolean mayHaveChanges(ChangeQuery query) {
+        return historyReader.mayHaveChanges(query);
     }
 
     @Override
@@ -299,6 +307,14 @@ public final class MvccStore implements History {
     /** Whether rows below the compaction revision are still to be removed. Apply lane. */
     public boolean isCompactionPending() {
         return compaction.isPending();
+    }
+
+    /**
+     * Fixes the compaction revision for which the next steps remove rows, and returns it. Later compactions wait until that removal is
+     * finished. Apply lane.
+     */
+    public long nextRemoval() {
+        return compaction.choosePass(publishedCompactRevision);
     }
 
     /** Up to which compaction revision the removal is finished; -1 for none. Any thread. */
@@ -432,16 +448,16 @@ public final class MvccStore implements History {
         spilled.spill(pending, published + 1);
     }
 
-    /** Ends a transaction; {@code span} is present if some of its {@code count} changes were spilled. */
-    RevisionChanges end(long newRevision, List<Change> changes, int count, Optional<KeySpan> span) {
+    /** Ends a transaction; {@code changes} lacks those of its {@code count} changes that were spilled. */
+    RevisionChanges end(long newRevision, List<Change> changes, int count) {
         inTransaction = false;
         if (count == 0) {
             return null;
         }
         current = newRevision;
-        return span.isEmpty()
+        return changes.size() == count
                 ? new RevisionChanges(newRevision, List.copyOf(changes))
-                : historyReader.large(newRevision, count, span);
+                : new RevisionChanges(newRevision, new StoredChanges(historyReader, newRevision, count), true);
     }
 
     /**

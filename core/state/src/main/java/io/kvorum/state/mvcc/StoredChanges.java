@@ -13,12 +13,9 @@ import java.util.Objects;
  * compaction has removed its rows, and then throws COMPACTED. Any thread, once the revision is published; may block for the disk.
  */
 final class StoredChanges extends AbstractList<Change> {
-    /** The size of a revision whose changes are counted when that is first needed. */
-    static final int UNCOUNTED = -1;
-
     private final HistoryReader history;
     private final long revision;
-    private volatile int size;
+    private final int size;
     private volatile ChangeRun current = new ChangeRun(0, List.of());
 
     StoredChanges(HistoryReader history, long revision, int size) {
@@ -43,13 +40,6 @@ final class StoredChanges extends AbstractList<Change> {
 
     @Override
     public int size() {
-        if (size == UNCOUNTED) {
-            int end = 0;
-            for (ChangeRun run = history.run(revision, 0); !run.changes().isEmpty(); run = history.run(revision, end)) {
-                end = run.end();
-            }
-            size = end;
-        }
         return size;
     }
 }

@@ -8,13 +8,11 @@ import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.KeyInterval;
-import io.kvorum.state.mvcc.key.KeySpan;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.mvcc.row.PendingRows;
 import io.kvorum.state.mvcc.row.RowMeter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -33,9 +31,6 @@ public final class WriteTransaction implements ReadView {
 
     /** Estimated heap of the deletions in {@link #changes}. Puts are bounded by the size of the request. */
     private long deletionBytes;
-
-    /** Empty until changes are spilled. */
-    private Optional<KeySpan> span = Optional.empty();
 
     private boolean ended;
 
@@ -138,7 +133,6 @@ public final class WriteTransaction implements ReadView {
         deletionBytes += PendingRows.CHANGE_BYTES + row.length;
         if (deletionBytes > RevisionChanges.BYTES_MAX) {
             store.spill();
-            widenSpan();
             changes.clear();
             deletionBytes = 0;
         }
@@ -161,15 +155,7 @@ public final class WriteTransaction implements ReadView {
     public RevisionChanges end() {
         requireOpen();
         ended = true;
-        if (span.isPresent() && !changes.isEmpty()) {
-            widenSpan();
-        }
-        return store.end(newRevision, changes, changed, span);
-    }
-
-    private void widenSpan() {
-        KeySpan held = KeySpan.of(changes);
-        span = Optional.of(span.map(held::union).orElse(held));
+        return store.end(newRevision, changes, changed);
     }
 
     private void requireOpen() {

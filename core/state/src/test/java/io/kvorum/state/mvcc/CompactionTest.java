@@ -40,7 +40,7 @@ class CompactionTest {
         fixture.delete("a");
         fixture.compactFully(4);
         assertThat(fixture.storage().rows(EngineRows.KEYS)).hasSize(2);
-        assertThat(fixture.store().changesSince(4, 10, 10)).hasSize(1);
+        assertThat(StoreFixture.changesSince(fixture.store(), 4)).hasSize(1);
         fixture.put("b", "2");
         fixture.compactFully(5);
         assertThat(fixture.storage().rows(EngineRows.KEYS)).hasSize(1);

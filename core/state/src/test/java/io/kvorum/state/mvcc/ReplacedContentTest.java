@@ -116,7 +116,7 @@ class ReplacedContentTest {
     private int readOther(int hash) {
         int reads = 0;
         do {
-            assertThat(fixture.store().changesSince(2, KEYS, KEYS)).hasSize(KEYS);
+            assertThat(StoreFixture.changesSince(fixture.store(), 2)).hasSize(KEYS);
             assertThat(fixture.store().rowAt(ByteString.copyFromUtf8("k7"), KEYS))
                     .isNotNull();
             assertThat(fixture.store().hash(0).hash()).isEqualTo(hash);

@@ -2,7 +2,13 @@ package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.mvcc.key.Change;
+import io.kvorum.state.mvcc.key.ChangeQuery;
+import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.key.RevisionChanges;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -78,6 +84,18 @@ public final class StoreFixture {
         RevisionChanges changes = transaction.end();
         publish();
         return changes;
+    }
+
+    /** Reads the history of all keys from a revision on. */
+    public static List<RevisionChanges> changesSince(History history, long revision) {
+        KeyInterval all = KeyInterval.of(ByteString.copyFrom(new byte[1]), ByteString.copyFrom(new byte[1]));
+        Map<Long, List<Change>> found = new LinkedHashMap<>();
+        history.changes(ChangeQuery.of(all, revision, history.publishedRevision()))
+                .forEachRemaining(past -> found.computeIfAbsent(past.revision(), absent -> new ArrayList<>())
+                        .add(past.change()));
+        return found.entrySet().stream()
+                .map(entry -> new RevisionChanges(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     /** Sets the compaction revision without removing anything. */

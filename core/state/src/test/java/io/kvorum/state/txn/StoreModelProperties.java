@@ -318,16 +318,7 @@ class StoreModelProperties {
             List<RevisionChanges> expected = changes.stream()
                     .filter(revision -> revision.revision() > model.compactRevision)
                     .toList();
-            List<RevisionChanges> read = new ArrayList<>();
-            long next = from;
-            while (true) {
-                List<RevisionChanges> part = fixture.store().changesSince(next, 1 + random.nextInt(3), 2);
-                if (part.isEmpty()) {
-                    break;
-                }
-                read.addAll(part);
-                next = part.get(part.size() - 1).revision() + 1;
-            }
+            List<RevisionChanges> read = new ArrayList<>(StoreFixture.changesSince(fixture.store(), from));
             read.removeIf(revision -> revision.revision() <= model.compactRevision);
             assertThat(read).isEqualTo(expected);
             for (RevisionChanges revision : read) {

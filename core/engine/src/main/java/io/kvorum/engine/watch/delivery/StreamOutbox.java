@@ -52,6 +52,11 @@ public final class StreamOutbox {
 
     private boolean outOfMemory;
 
+    /** The value of {@link #taken} that {@link #idleNanoseconds} last saw, and since when. */
+    private long takenSeen = -1;
+
+    private long takenSeenSince;
+
     /** Written by tasks of the home executor. */
     private volatile long taken;
 
@@ -91,6 +96,16 @@ public final class StreamOutbox {
     /** Watch lane: whether events may be submitted. */
     public boolean hasRoom() {
         return end == null && underWay() < answersMax && bytesUnderWay() < limits.answerBytesMax();
+    }
+
+    /** Watch lane: for how long calls of this method have found responses waiting, without the sink taking one. */
+    public long idleNanoseconds(long now) {
+        long seen = underWay() == 0 ? -1 : taken;
+        if (seen == -1 || seen != takenSeen) {
+            takenSeenSince = now;
+        }
+        takenSeen = seen;
+        return now - takenSeenSince;
     }
 
     /** Watch lane: whether events of this watcher must wait for the last fragment of another. */

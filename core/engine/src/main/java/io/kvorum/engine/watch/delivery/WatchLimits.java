@@ -19,7 +19,7 @@ import java.time.Duration;
  *     once; beyond it its watchers lag, but one answer is always under way
  * @param memoryBytesMax events of all streams on their way to their sinks; beyond it large ones wait in history
  * @param watcherBytesMax watchers with their keys; one more is refused like one beyond their number
- * @param catchUpBytesMax rows that one step of catching up reads, unless one revision has more
+ * @param catchUpBytesMax events after which a round of catching up ends; more would not fit into one stream's outbox
  */
 public record WatchLimits(
         int fragmentBytes,
@@ -51,7 +51,7 @@ public record WatchLimits(
                 4 * MEBIBYTE,
                 Long.MAX_VALUE,
                 Long.MAX_VALUE,
-                16 * MEBIBYTE);
+                2 * MEBIBYTE);
     }
 
     /** The same, with parts of the memory that clients may take. */

@@ -34,6 +34,14 @@ public final class EventForm {
         return (form & PREVIOUS) != 0;
     }
 
+    public static boolean withPuts(int form) {
+        return (form & DROP_PUTS) == 0;
+    }
+
+    public static boolean withDeletions(int form) {
+        return (form & DROP_DELETES) == 0;
+    }
+
     /** Whether the filters drop this change (R175). */
     public static boolean drops(int form, Change change) {
         return (form & (change.isDeletion() ? DROP_DELETES : DROP_PUTS)) != 0;

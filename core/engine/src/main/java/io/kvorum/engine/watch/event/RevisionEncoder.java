@@ -53,11 +53,6 @@ public final class RevisionEncoder {
         return keys[index];
     }
 
-    /** The size of the previous values that were loaded. */
-    public long previousBytes() {
-        return previousBytes;
-    }
-
     /** One event; may read the pair before from the disk. Null if that is needed, and too many have been read. */
     public ByteString event(int index, boolean withPrevious) {
         int column = withPrevious ? 1 : 0;

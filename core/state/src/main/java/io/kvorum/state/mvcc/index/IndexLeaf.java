@@ -145,18 +145,7 @@ public final class IndexLeaf extends IndexNode {
 
     /** The same, seeing only the first {@code changesSeen} changes of the revision itself. */
     public boolean find(int slot, long revision, int changesSeen, FoundRevision found) {
-        RevisionChain chain;
-        int before;
-        do {
-            before = evenStamp();
-            PackedRevisions seen = revisions;
-            found.main = seen.main(slot);
-            found.sub = seen.sub(slot);
-            found.createRevision = seen.createRevision(slot);
-            found.version = seen.version(slot);
-            RevisionChain[] someChains = chains;
-            chain = someChains == null ? null : someChains[slot];
-        } while (hasMoved(before));
+        RevisionChain chain = read(slot, found);
         long put = DeletedPut.NONE;
         if (found.version == 0) {
             put = found.createRevision;
@@ -175,6 +164,29 @@ public final class IndexLeaf extends IndexNode {
             }
         }
         return chain != null && chain.find(revision, changesSeen, found);
+    }
+
+    /** Copies a slot as it is between two changes, with any {@link DeletedPut} as its create revision, and returns its chain or null. */
+    RevisionChain read(int slot, FoundRevision found) {
+        RevisionChain chain;
+        int before;
+        do {
+            before = evenStamp();
+            PackedRevisions seen = revisions;
+            found.main = seen.main(slot);
+            found.sub = seen.sub(slot);
+            found.createRevision = seen.createRevision(slot);
+            found.version = seen.version(slot);
+            RevisionChain[] someChains = chains;
+            chain = someChains == null ? null : someChains[slot];
+        } while (hasMoved(before));
+        return chain;
+    }
+
+    /** Whether an entry may have changed at or after a revision. Any thread. */
+    boolean changedSince(long revision) {
+        int before = evenStamp();
+        return newest >= revision || hasMoved(before);
     }
 
     /** How many entries exist, if the order is still that one and no entry is newer than {@code revision}; else -1. */

@@ -68,24 +68,30 @@ final class RevisionChain {
      */
     boolean find(long revision, int changesSeen, FoundRevision found) {
         for (RevisionChain block = this; block != null; block = block.older) {
-            int low = block.first;
-            int high = block.end;
-            if (low == high || !block.isSeen(low, revision, changesSeen)) {
+            int first = block.first;
+            if (first == block.end || !block.isSeen(first, revision, changesSeen)) {
                 continue;
             }
-            while (high - low > 1) {
-                int middle = (low + high) >>> 1;
-                if (block.isSeen(middle, revision, changesSeen)) {
-                    low = middle;
-                } else {
-                    high = middle;
-                }
-            }
+            int low = block.firstUnseen(first, revision, changesSeen) - 1;
             found.main = block.main(low);
             found.sub = block.sub(low);
             return !block.deleted(low);
         }
         return false;
+    }
+
+    /** The first entry of this block, from {@code low} on, that is not before the given change; the block's end if there is none. */
+    int firstUnseen(int low, long revision, int changesSeen) {
+        int high = end;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (isSeen(middle, revision, changesSeen)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     boolean isSeen(int index, long revision, int changesSeen) {
@@ -109,6 +115,10 @@ final class RevisionChain {
             blocks.push(block);
         }
         return blocks;
+    }
+
+    RevisionChain older() {
+        return older;
     }
 
     void cutOlder() {

@@ -1,7 +1,6 @@
 package io.kvorum.state.mvcc.key;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * All changes of one revision; never empty, never torn (R176).
@@ -9,14 +8,13 @@ import java.util.Optional;
  * @param changes in sub-revision order; immutable
  * @param large whether the changes are too many to be in memory. The list then reads them from the storage, which only a thread that may
  *     block should do, and throws COMPACTED once they are gone
- * @param span known only for a large revision that has just been applied
  */
-public record RevisionChanges(long revision, List<Change> changes, boolean large, Optional<KeySpan> span) {
+public record RevisionChanges(long revision, List<Change> changes, boolean large) {
     /** A revision whose changes take more heap than this is large. */
     public static final long BYTES_MAX = 4 << 20;
 
     /** A revision that is in memory. */
     public RevisionChanges(long revision, List<Change> changes) {
-        this(revision, changes, false, Optional.empty());
+        this(revision, changes, false);
     }
 }

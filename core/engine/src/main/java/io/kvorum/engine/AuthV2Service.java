@@ -8,13 +8,14 @@ import io.kvorum.api.v2.AuthView;
 import io.kvorum.api.v2pb.AuthChangeRequest;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.auth.Passwords;
+import io.kvorum.engine.call.MemberCondition;
 import io.kvorum.engine.v2.auth.Authorization;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.command.Operations;
 import java.util.Optional;
 
 /** Users and roles of the v2 API. */
-record AuthV2Service(CallGate calls, Proposals proposals, Passwords passwords, Authorization authorization)
+record AuthV2Service(MemberCondition member, Proposals proposals, Passwords passwords, Authorization authorization)
         implements AuthV2 {
     @Override
     public AuthView view() {
@@ -47,7 +48,7 @@ record AuthV2Service(CallGate calls, Proposals proposals, Passwords passwords, A
     }
 
     private void changePermitted(RequestContext context, AuthChangeRequest request, Reply<AuthAnswer> reply) {
-        if (!calls.servesV2(reply)) {
+        if (!member.servesV2(reply)) {
             return;
         }
         String password = request.getPutUser().getPassword();

@@ -1,6 +1,5 @@
 package io.kvorum.engine;
 
-import io.kvorum.api.Cluster;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.answer.Header;
@@ -18,6 +17,8 @@ import io.kvorum.api.etcdserverpb.MemberRemoveResponse;
 import io.kvorum.api.etcdserverpb.MemberUpdateRequest;
 import io.kvorum.api.etcdserverpb.MemberUpdateResponse;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
+import io.kvorum.engine.call.Refusals;
+import io.kvorum.engine.call.Routes;
 import io.kvorum.engine.cluster.MemberIds;
 import io.kvorum.engine.membership.MembershipChanges;
 import io.kvorum.engine.membership.PeerUrls;
@@ -25,46 +26,29 @@ import io.kvorum.engine.read.ReadGate;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.MembershipChange;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.state.access.Caller;
 import io.kvorum.state.cluster.ClusterState;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The members: lists from the state, changes through the log. */
-final class ClusterService implements Cluster {
-    private final CallGate calls;
-    private final ClusterState cluster;
-    private final MembershipChanges changes;
-    private final ReadGate gate;
-    private final Clock clock;
-    private final Supplier<Header> header;
-
-    ClusterService(
-            CallGate calls,
-            ClusterState cluster,
-            MembershipChanges changes,
-            ReadGate gate,
-            Clock clock,
-            Supplier<Header> header) {
-        this.calls = calls;
-        this.cluster = cluster;
-        this.changes = changes;
-        this.gate = gate;
-        this.clock = clock;
-        this.header = header;
+record ClusterService(
+        ClusterState cluster, MembershipChanges changes, ReadGate gate, Clock clock, Supplier<Header> headers) {
+    void addTo(Routes routes) {
+        routes.unary(MemberAddRequest.class, this::memberAdd)
+                .validatedBy(request -> PeerUrls.of(request.getPeerURLsList()));
+        routes.unary(MemberRemoveRequest.class, this::memberRemove);
+        routes.unary(MemberUpdateRequest.class, this::memberUpdate);
+        routes.unary(MemberListRequest.class, this::memberList);
+        routes.unary(MemberPromoteRequest.class, this::memberPromote);
     }
 
-    @Override
-    public void memberAdd(RequestContext context, MemberAddRequest request, Reply<MemberAddResponse> reply) {
-        List<String> urls = calls.admits(context, reply) ? peerUrls(request.getPeerURLsList(), reply::fail) : null;
-        if (urls != null) {
-            calls.identify(context, request, reply, caller -> add(urls, request.getIsLearner(), reply));
-        }
-    }
-
-    private void add(List<String> urls, boolean learner, Reply<MemberAddResponse> reply) {
+    private void memberAdd(
+            RequestContext context, Caller caller, MemberAddRequest request, Reply<MemberAddResponse> reply) {
+        List<String> urls = PeerUrls.of(request.getPeerURLsList());
+        boolean learner = request.getIsLearner();
         MemberId id = MemberIds.added(urls, TimeUnit.MILLISECONDS.toSeconds(clock.wallMilliseconds()));
         Member newcomer = Member.newBuilder()
                 .setID(id.value())
@@ -81,65 +65,55 @@ final class ClusterService implements Cluster {
                         .build());
     }
 
-    @Override
-    public void memberRemove(RequestContext context, MemberRemoveRequest request, Reply<MemberRemoveResponse> reply) {
-        calls.admit(context, request, reply, caller -> {
-            if (isSomebody(request.getID(), reply)) {
-                change(
-                        new MembershipChange.Remove(new MemberId(request.getID())),
-                        reply,
-                        members -> MemberRemoveResponse.newBuilder()
-                                .setHeader(header())
-                                .addAllMembers(members)
-                                .build());
-            }
-        });
+    private void memberRemove(
+            RequestContext context, Caller caller, MemberRemoveRequest request, Reply<MemberRemoveResponse> reply) {
+        if (isSomebody(request.getID(), reply)) {
+            change(
+                    new MembershipChange.Remove(new MemberId(request.getID())),
+                    reply,
+                    members -> MemberRemoveResponse.newBuilder()
+                            .setHeader(header())
+                            .addAllMembers(members)
+                            .build());
+        }
     }
 
-    @Override
-    public void memberUpdate(RequestContext context, MemberUpdateRequest request, Reply<MemberUpdateResponse> reply) {
-        calls.admit(context, request, reply, caller -> {
-            List<String> urls = isSomebody(request.getID(), reply)
-                    ? peerUrls(
-                            request.getPeerURLsList(), refusal -> reply.fail(unlessUnknown(request.getID(), refusal)))
-                    : null;
-            if (urls != null) {
-                change(
-                        new MembershipChange.UpdateAddresses(new MemberId(request.getID()), urls),
-                        reply,
-                        members -> MemberUpdateResponse.newBuilder()
-                                .setHeader(header())
-                                .addAllMembers(members)
-                                .build());
-            }
-        });
+    private void memberUpdate(
+            RequestContext context, Caller caller, MemberUpdateRequest request, Reply<MemberUpdateResponse> reply) {
+        Reply<?> invalidUrls = Reply.of(none -> {}, refusal -> reply.fail(unlessUnknown(request.getID(), refusal)));
+        if (isSomebody(request.getID(), reply)
+                && Refusals.passes(() -> PeerUrls.of(request.getPeerURLsList()), invalidUrls)) {
+            change(
+                    new MembershipChange.UpdateAddresses(
+                            new MemberId(request.getID()), PeerUrls.of(request.getPeerURLsList())),
+                    reply,
+                    members -> MemberUpdateResponse.newBuilder()
+                            .setHeader(header())
+                            .addAllMembers(members)
+                            .build());
+        }
     }
 
-    @Override
-    public void memberList(RequestContext context, MemberListRequest request, Reply<MemberListResponse> reply) {
-        calls.admit(context, request, reply, caller -> {
-            if (request.getLinearizable()) {
-                gate.enter(() -> reply.complete(list()), reply::fail);
-            } else {
-                reply.complete(list());
-            }
-        });
+    private void memberList(
+            RequestContext context, Caller caller, MemberListRequest request, Reply<MemberListResponse> reply) {
+        if (request.getLinearizable()) {
+            gate.enter(() -> reply.complete(list()), reply::fail);
+        } else {
+            reply.complete(list());
+        }
     }
 
-    @Override
-    public void memberPromote(
-            RequestContext context, MemberPromoteRequest request, Reply<MemberPromoteResponse> reply) {
-        calls.admit(context, request, reply, caller -> {
-            if (isSomebody(request.getID(), reply)) {
-                change(
-                        new MembershipChange.Promote(new MemberId(request.getID())),
-                        reply,
-                        members -> MemberPromoteResponse.newBuilder()
-                                .setHeader(header())
-                                .addAllMembers(members)
-                                .build());
-            }
-        });
+    private void memberPromote(
+            RequestContext context, Caller caller, MemberPromoteRequest request, Reply<MemberPromoteResponse> reply) {
+        if (isSomebody(request.getID(), reply)) {
+            change(
+                    new MembershipChange.Promote(new MemberId(request.getID())),
+                    reply,
+                    members -> MemberPromoteResponse.newBuilder()
+                            .setHeader(header())
+                            .addAllMembers(members)
+                            .build());
+        }
     }
 
     private <A> void change(MembershipChange change, Reply<A> reply, Function<List<Member>, A> answer) {
@@ -157,17 +131,7 @@ final class ClusterService implements Cluster {
 
     /** Without a revision (R20g). */
     private ResponseHeader header() {
-        return header.get().toMessage();
-    }
-
-    /** The URLs in order, or null if they were refused. */
-    private static List<String> peerUrls(List<String> given, Consumer<KvorumException> refused) {
-        try {
-            return PeerUrls.of(given);
-        } catch (KvorumException refusal) {
-            refused.accept(refusal);
-            return null;
-        }
+        return headers.get().toMessage();
     }
 
     /** That there is no such member is said before what is wrong with its URLs. */

@@ -9,6 +9,7 @@ import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.admission.SpaceCheck;
 import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.auth.TokenTable;
+import io.kvorum.engine.call.LeaderStreams;
 import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.cluster.TimeoutReasons;
 import io.kvorum.engine.config.EngineConfig;

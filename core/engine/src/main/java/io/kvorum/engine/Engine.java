@@ -5,11 +5,14 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.rpc.Need;
-import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.apply.Applier;
 import io.kvorum.engine.auth.OutsideUsers;
+import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.backup.Backups;
+import io.kvorum.engine.call.Calls;
+import io.kvorum.engine.call.Identification;
+import io.kvorum.engine.call.Route;
 import io.kvorum.engine.cluster.ClusterMeters;
 import io.kvorum.engine.cluster.FeatureActivation;
 import io.kvorum.engine.cluster.OwnRemoval;
@@ -83,7 +86,9 @@ public final class Engine {
     private Optional<Exports> exports = Optional.empty();
     private final PeerTransport peers;
     private final List<FeatureActivation> features = new ArrayList<>();
-    private CallGate calls;
+    private Calls calls;
+    private Identification identification;
+    private Consumer<Services.Builder> servicesWithoutRpcs;
     private Services services;
     private CompletionStage<Void> ready;
     private CompletionStage<Void> promoted;
@@ -271,8 +276,11 @@ public final class Engine {
                 applier.snapshots(),
                 hashes.meters(),
                 statistics);
-        calls = wiring.calls(true);
-        services = judged(wiring.services());
+        Passwords passwords = new Passwords(core.config.authentication(), core.runtime);
+        calls = wiring.calls(passwords);
+        identification = wiring.identification();
+        servicesWithoutRpcs = wiring.servicesWithoutRpcs(passwords);
+        services = services(calls);
         applier.start(components);
         core.proposals.start(consensus, core.runtime.lane("sweep", 16, LaneKind.UPKEEP));
         core.space.start(core.applyLane);
@@ -364,7 +372,7 @@ public final class Engine {
      * @param failure runs instead if an authenticator fails
      */
     public void authenticate(RequestContext context, Runnable next, Consumer<KvorumException> failure) {
-        calls.awaitToken(context, Reply.of(unused -> {}, failure), next);
+        identification.resolve(context, Reply.of(unused -> {}, failure), next);
     }
 
     /** The name of the user who makes a call; empty while users are off, or if the call says none that is true. Any thread. */
@@ -374,17 +382,16 @@ public final class Engine {
                 .orElseGet(() -> core.callers.nameOf(context));
     }
 
-    /**
-     * The same services, of which RPCs that are none of etcd's are called only for whom their rows permit. After
-     * {@link #start}.
-     */
-    public Services judged(Services services) {
-        return new DeclaredRpcs(calls).judged(services);
+    /** This engine's RPCs behind its filters, to which a server may add both. After {@link #start}. */
+    public Calls calls() {
+        return calls;
     }
 
-    /** The same for one RPC. */
-    public Rpc<?, ?, ?> judged(Rpc<?, ?, ?> rpc) {
-        return new DeclaredRpcs(calls).judged(rpc);
+    /** The given RPCs, and the services that have none. After {@link #start}. */
+    public Services services(Calls extended) {
+        Services.Builder all = extended.services();
+        servicesWithoutRpcs.accept(all);
+        return all.build();
     }
 
     /** What transports call. After {@link #start}. */
@@ -399,11 +406,12 @@ public final class Engine {
      */
     public <Q extends MessageLite, A> void propose(
             RequestContext context, Operation<Q, A> operation, Q request, Reply<A> reply) {
-        calls.admit(
-                context,
+        Route<Q, A> route = new Route<>(
+                operation.toString(),
+                Route.Kind.UNARY,
                 Need.IDENTITY,
-                reply,
-                caller -> core.proposals.propose(context, caller, operation, request, reply));
+                call -> core.proposals.propose(call.context(), call.caller(), operation, request, call.reply()));
+        calls.unary(route, context, request, reply);
     }
 
     /** Ends streams and refuses who waits; consensus is closed next, then the backend. */

@@ -13,6 +13,8 @@ import io.kvorum.api.v2.KeysV2;
 import io.kvorum.api.v2pb.KeyWriteRequest;
 import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.admission.SpaceCheck;
+import io.kvorum.engine.call.MemberCondition;
+import io.kvorum.engine.call.Refusals;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.engine.v2.Waiters;
 import io.kvorum.engine.v2.auth.Authorization;
@@ -30,7 +32,7 @@ final class KeysV2Service implements KeysV2 {
     /** As etcd words it. */
     private static final String REFUSAL = "Insufficient credentials";
 
-    private final CallGate calls;
+    private final MemberCondition member;
     private final Authorization authorization;
     private final Proposals proposals;
     private final SpaceCheck space;
@@ -41,7 +43,7 @@ final class KeysV2Service implements KeysV2 {
     private final long treeBytesMax;
 
     KeysV2Service(
-            CallGate calls,
+            MemberCondition member,
             Authorization authorization,
             Proposals proposals,
             SpaceCheck space,
@@ -50,7 +52,7 @@ final class KeysV2Service implements KeysV2 {
             Waiters waiters,
             Clock clock,
             long treeBytesMax) {
-        this.calls = calls;
+        this.member = member;
         this.authorization = authorization;
         this.proposals = proposals;
         this.space = space;
@@ -71,7 +73,7 @@ final class KeysV2Service implements KeysV2 {
     }
 
     private void readPermitted(Read request, Reply<KeyAnswer> reply) {
-        if (!calls.servesV2(reply)) {
+        if (!member.servesV2(reply)) {
             return;
         }
         if (!request.quorum()) {
@@ -92,8 +94,8 @@ final class KeysV2Service implements KeysV2 {
 
     private void writePermitted(RequestContext context, KeyWriteRequest request, Reply<KeyAnswer> reply) {
         long cost = KeysV2Part.cost(request);
-        if (!calls.servesV2(reply)
-                || !CallGate.passes(() -> check(request, cost), reply)
+        if (!member.servesV2(reply)
+                || !Refusals.passes(() -> check(request, cost), reply)
                 || !space.admits(context, cost, reply)) {
             return;
         }
@@ -138,7 +140,7 @@ final class KeysV2Service implements KeysV2 {
                 },
                 sink::fail);
         judge(context, new AuthV2.KeyUse(request.path(), false, request.recursive()), refusal, () -> {
-            if (calls.servesV2(CallGate.refusing(sink))) {
+            if (member.servesV2(Refusals.of(sink))) {
                 waiters.await(context, request, sink);
             }
         });

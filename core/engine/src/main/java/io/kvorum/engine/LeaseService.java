@@ -1,7 +1,6 @@
 package io.kvorum.engine;
 
 import io.kvorum.api.KeepAliveStream;
-import io.kvorum.api.Lease;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
@@ -12,12 +11,12 @@ import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
-import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.kvorum.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.kvorum.engine.admission.Proposals;
-import io.kvorum.engine.admission.SpaceCheck;
 import io.kvorum.engine.auth.Callers;
+import io.kvorum.engine.call.Refusals;
+import io.kvorum.engine.call.Routes;
 import io.kvorum.engine.lease.LeaseReads;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.access.Rights;
@@ -30,55 +29,37 @@ import io.kvorum.state.lease.LeasesPart;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Leases: grants and revocations go to the log, everything else past it. */
-final class LeaseService implements Lease {
-    private final CallGate calls;
-    private final Callers callers;
-    private final LeaseTable<?> table;
-    private final Proposals proposals;
-    private final SpaceCheck space;
-    private final LeaseRules rules;
-    private final LeaseReads reads;
-    private final ClusterState cluster;
-    private final RandomGenerator random;
-
-    /** @param random safe for any thread */
-    LeaseService(
-            CallGate calls,
-            Callers callers,
-            LeaseTable<?> table,
-            Proposals proposals,
-            SpaceCheck space,
-            LeaseRules rules,
-            LeaseReads reads,
-            ClusterState cluster,
-            RandomGenerator random) {
-        this.calls = calls;
-        this.callers = callers;
-        this.table = table;
-        this.proposals = proposals;
-        this.space = space;
-        this.rules = rules;
-        this.reads = reads;
-        this.cluster = cluster;
-        this.random = random;
+/**
+ * Leases: grants and revocations go to the log, everything else past it.
+ *
+ * @param random safe for any thread
+ */
+record LeaseService(
+        Callers callers,
+        LeaseTable<?> table,
+        Proposals proposals,
+        LeaseRules rules,
+        LeaseReads reads,
+        ClusterState cluster,
+        RandomGenerator random) {
+    void addTo(Routes routes) {
+        routes.unary(LeaseGrantRequest.class, this::grant).costs(request -> LeasesPart.GRANT_COST);
+        routes.proposed(LeaseRevokeRequest.class, Operations.LEASE_REVOKE, proposals);
+        routes.bidirectional(LeaseKeepAliveRequest.class, this::keepAlive).forwarded();
+        routes.unary(LeaseTimeToLiveRequest.class, this::timeToLive);
+        routes.unary(LeaseLeasesRequest.class, this::leases);
     }
 
-    @Override
-    public void grant(RequestContext context, LeaseGrantRequest request, Reply<LeaseGrantResponse> reply) {
-        if (!calls.admits(context, reply) || !space.admits(context, LeasesPart.GRANT_COST, reply)) {
-            return;
+    private void grant(
+            RequestContext context, Caller caller, LeaseGrantRequest request, Reply<LeaseGrantResponse> reply) {
+        // Whatever depends on this member's settings or on chance is decided here, before the log.
+        LeaseGrantRequest decided = request.toBuilder()
+                .setTTL(rules.grantedLifetime(request.getTTL()))
+                .setID(LeaseRules.grantedId(request.getID(), random))
+                .build();
+        if (Refusals.passes(() -> check(decided), reply)) {
+            proposals.propose(context, caller, Operations.LEASE_GRANT, decided, reply);
         }
-        calls.identify(context, request, reply, caller -> {
-            // Whatever depends on this member's settings or on chance is decided here, before the log.
-            LeaseGrantRequest decided = request.toBuilder()
-                    .setTTL(rules.grantedLifetime(request.getTTL()))
-                    .setID(LeaseRules.grantedId(request.getID(), random))
-                    .build();
-            if (CallGate.passes(() -> check(decided), reply)) {
-                proposals.propose(context, caller, Operations.LEASE_GRANT, decided, reply);
-            }
-        });
     }
 
     /** A leader takes nothing from others that this refuses. Only an active alarm is told before (R304). */
@@ -89,28 +70,8 @@ final class LeaseService implements Lease {
         LeaseRules.checkDecided(decided.getID(), decided.getTTL());
     }
 
-    @Override
-    public void revoke(RequestContext context, LeaseRevokeRequest request, Reply<LeaseRevokeResponse> reply) {
-        calls.admit(
-                context,
-                request,
-                reply,
-                caller -> proposals.propose(context, caller, Operations.LEASE_REVOKE, request, reply));
-    }
-
-    @Override
-    public KeepAliveStream keepAlive(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
-        return calls.streams().forwarded(context, sink, this::admitRenewals);
-    }
-
-    private HeldRenewals admitRenewals(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
-        HeldRenewals stream = new HeldRenewals(context, sink);
-        calls.admit(
-                context,
-                LeaseKeepAliveRequest.getDefaultInstance(),
-                CallGate.refusing(sink),
-                caller -> stream.begin(reads.keepAlive(context.memory(), lease -> requireWrite(context, lease), sink)));
-        return stream;
+    private KeepAliveStream keepAlive(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
+        return reads.keepAlive(context.memory(), lease -> requireWrite(context, lease), sink);
     }
 
     /** For each renewal, as a stream may live longer than its caller's rights (R226). */
@@ -120,27 +81,27 @@ final class LeaseService implements Lease {
         }
     }
 
-    @Override
-    public void timeToLive(
-            RequestContext context, LeaseTimeToLiveRequest request, Reply<LeaseTimeToLiveResponse> reply) {
-        calls.admit(context, request, reply, caller -> {
-            Consumer<Rights> need = rights -> {
-                if (request.getKeys()) {
-                    rights.requireReadOfEach(table.keysOf(request.getID()));
-                }
-            };
-            // Keys may have been attached meanwhile, so that the answer is looked at as well.
-            Reply<LeaseTimeToLiveResponse> permitted = callers.permit(caller, need, reply);
-            if (permitted != null) {
-                reads.timeToLive(request, judged(caller, permitted));
+    private void timeToLive(
+            RequestContext context,
+            Caller caller,
+            LeaseTimeToLiveRequest request,
+            Reply<LeaseTimeToLiveResponse> reply) {
+        Consumer<Rights> need = rights -> {
+            if (request.getKeys()) {
+                rights.requireReadOfEach(table.keysOf(request.getID()));
             }
-        });
+        };
+        // Keys may have been attached meanwhile, so that the answer is looked at as well.
+        Reply<LeaseTimeToLiveResponse> permitted = callers.permit(caller, need, reply);
+        if (permitted != null) {
+            reads.timeToLive(request, judged(caller, permitted));
+        }
     }
 
     private Reply<LeaseTimeToLiveResponse> judged(Caller caller, Reply<LeaseTimeToLiveResponse> reply) {
         return Reply.of(
                 answer -> {
-                    if (CallGate.passes(
+                    if (Refusals.passes(
                             () -> callers.rightsOf(caller).requireReadOfEach(SortedKeys.of(answer.getKeysList())),
                             reply)) {
                         reply.complete(answer);
@@ -150,24 +111,16 @@ final class LeaseService implements Lease {
     }
 
     /** The list tells of every lease, so it is for those who may read every key that hangs on one (R226). */
-    @Override
-    public void leases(RequestContext context, LeaseLeasesRequest request, Reply<LeaseLeasesResponse> reply) {
-        calls.admit(context, request, reply, caller -> {
-            Reply<LeaseLeasesResponse> permitted = callers.permit(caller, this::requireReadOfAll, reply);
-            if (permitted != null) {
-                reads.leases(context, request, permitted);
-            }
-        });
+    private void leases(
+            RequestContext context, Caller caller, LeaseLeasesRequest request, Reply<LeaseLeasesResponse> reply) {
+        Reply<LeaseLeasesResponse> permitted = callers.permit(caller, this::requireReadOfAll, reply);
+        if (permitted != null) {
+            reads.leases(context, request, permitted);
+        }
     }
 
     private void requireReadOfAll(Rights rights) {
         rights.requireIdentity();
         table.forEachLease(rights::requireReadOfEach);
-    }
-
-    private static final class HeldRenewals extends HeldStream<LeaseKeepAliveRequest> implements KeepAliveStream {
-        HeldRenewals(RequestContext context, Sink<LeaseKeepAliveResponse> sink) {
-            super(context, sink);
-        }
     }
 }

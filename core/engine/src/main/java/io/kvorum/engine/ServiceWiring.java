@@ -1,14 +1,11 @@
 package io.kvorum.engine;
 
-import io.kvorum.api.Auth;
-import io.kvorum.api.Cluster;
-import io.kvorum.api.Election;
 import io.kvorum.api.Kv;
 import io.kvorum.api.Lease;
-import io.kvorum.api.Lock;
-import io.kvorum.api.Maintenance;
 import io.kvorum.api.NodeHealth;
 import io.kvorum.api.Watch;
+import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.api.rpc.EtcdRpcs;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.api.v2.AuthV2;
 import io.kvorum.api.v2.KeysV2;
@@ -17,6 +14,12 @@ import io.kvorum.engine.admission.RequestTimes;
 import io.kvorum.engine.auth.Logins;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.backup.Backups;
+import io.kvorum.engine.call.Calls;
+import io.kvorum.engine.call.Identification;
+import io.kvorum.engine.call.MemberCondition;
+import io.kvorum.engine.call.Route;
+import io.kvorum.engine.call.Routes;
+import io.kvorum.engine.call.Validation;
 import io.kvorum.engine.election.ElectionService;
 import io.kvorum.engine.election.LockService;
 import io.kvorum.engine.health.HealthReports;
@@ -41,6 +44,9 @@ import io.kvorum.spi.consensus.Consensus;
 import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.lease.LeaseRules;
 import io.kvorum.state.part.ReplicatedPart;
+import io.kvorum.state.txn.RangeQuery;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Creates the services that transports call.
@@ -62,63 +68,74 @@ record ServiceWiring(
         HashMeters hashMeters,
         NodeStatisticsService statistics) {
 
-    /** @param data whether the calls are refused while this member is marked corrupt */
-    CallGate calls(boolean data) {
-        return new CallGate(core.self, cluster(), core.leader, core.callers, gate, core.streams, data);
-    }
-
     private ClusterState cluster() {
         return core.state.cluster();
     }
 
-    Services services() {
-        CallGate calls = calls(true);
-        CallGate adminCalls = calls(false);
-        Passwords passwords = new Passwords(core.config.authentication(), core.runtime);
-        Authorization usersV2 = new Authorization(core.state.usersV2(), passwords);
-        Kv kv = kv(calls);
-        Lease lease = lease(calls);
-        Watch watch = new WatchService(calls, watches);
-        GatedRecipes recipes =
-                new GatedRecipes(adminCalls, new LockService(kv, lease, watch), new ElectionService(kv, lease, watch));
-        return Services.builder()
-                .add(Kv.class, kv)
-                .add(Lease.class, lease)
-                .add(Watch.class, watch)
-                .add(Lock.class, recipes)
-                .add(Election.class, recipes)
-                .add(
-                        Cluster.class,
-                        new ClusterService(
-                                adminCalls, cluster(), peers.changes(), gate, core.runtime.clock(), core::header))
-                .add(Auth.class, auth(adminCalls, passwords))
-                .add(Maintenance.class, maintenance(adminCalls))
-                .add(
-                        NodeHealth.class,
-                        new NodeHealthService(
-                                core.config, cluster(), core.leader, core.callers::areAsked, core.peers, core.progress))
-                .add(KeysV2.class, keysV2(calls, usersV2))
-                .add(AuthV2.class, new AuthV2Service(calls, core.proposals, passwords, usersV2))
-                .add(NodeStatistics.class, statistics)
-                .add(Monitoring.class, monitoring(adminCalls))
-                .declare(Monitoring.CLUSTER_HEALTH)
-                .build();
+    private MemberCondition condition() {
+        return new MemberCondition(core.self, cluster(), core.leader);
     }
 
-    private Monitoring monitoring(CallGate calls) {
+    Identification identification() {
+        return new Identification(core.callers, gate);
+    }
+
+    /** All RPCs behind the rules for all calls. The order of the filters is the order of their errors (R395). */
+    Calls calls(Passwords passwords) {
+        Routes data = new Routes();
+        kv().addTo(data);
+        lease().addTo(data);
+        // An invalid token is reported per watcher, and the stream goes on (R168).
+        data.bidirectional(WatchRequest.class, watches::open).credentials(Route.Credentials.RESOLVED);
+        Calls calls =
+                new Calls(List.of(core.streams, condition(), new Validation(core.space), identification())).with(data);
+
+        Routes others = recipes(calls.services().build());
+        new ClusterService(cluster(), peers.changes(), gate, core.runtime.clock(), core::header).addTo(others);
+        auth(passwords).addTo(others);
+        maintenance().addTo(others);
+        others.bind(Monitoring.CLUSTER_HEALTH, monitoring()).servedByLearners(request -> true);
+        others.forEach(Route::servedWhileCorrupt);
+        return calls.with(others);
+    }
+
+    /** The inner calls of locks and elections check the caller, and fail with the status Unknown (R368). */
+    private static Routes recipes(Services data) {
+        Kv kv = data.find(Kv.class).orElseThrow();
+        Lease lease = data.find(Lease.class).orElseThrow();
+        Watch watch = data.find(Watch.class).orElseThrow();
+        Routes routes = new Routes();
+        for (Object recipe : List.of(new LockService(kv, lease, watch), new ElectionService(kv, lease, watch))) {
+            EtcdRpcs.ALL.stream()
+                    .filter(rpc -> rpc.service().isInstance(recipe))
+                    .forEach(rpc -> routes.bind(rpc, recipe).credentials(Route.Credentials.IGNORED));
+        }
+        return routes;
+    }
+
+    /** Adds the services that have no RPCs. */
+    Consumer<Services.Builder> servicesWithoutRpcs(Passwords passwords) {
+        Authorization usersV2 = new Authorization(core.state.usersV2(), passwords);
+        NodeHealth health = new NodeHealthService(
+                core.config, cluster(), core.leader, core.callers::areAsked, core.peers, core.progress);
+        KeysV2 keysV2 = keysV2(usersV2);
+        return services -> services.add(NodeHealth.class, health)
+                .add(KeysV2.class, keysV2)
+                .add(AuthV2.class, new AuthV2Service(condition(), core.proposals, passwords, usersV2))
+                .add(NodeStatistics.class, statistics);
+    }
+
+    private Monitoring monitoring() {
         HealthReports reports = peers.health(consensus, core.progress);
         snapshots.onProblem(reports::announceProblem);
-        return (context, request, reply) ->
-                calls.admitAtLearner(context, request, reply, caller -> reports.report(reply));
+        return (context, request, reply) -> reports.report(reply);
     }
 
-    private Kv kv(CallGate calls) {
+    private KvService kv() {
         return new KvService(
                 core.config,
-                calls,
                 core.callers,
                 core.proposals,
-                core.space,
                 gate,
                 core.readLanes,
                 new BoundedReads(
@@ -126,12 +143,13 @@ record ServiceWiring(
                         core.readLanes,
                         core.config.timing().requestTimeout()),
                 core.state.keys(),
+                new RangeQuery(core.state.keys()),
                 core.state.transactions(),
                 core::header,
                 new RangeTimes(core.runtime, new RequestTimes(core.runtime)));
     }
 
-    private Lease lease(CallGate calls) {
+    private LeaseService lease() {
         LeaderStanding standing = new LeaderStanding(
                 core.leader,
                 consensus,
@@ -149,11 +167,9 @@ record ServiceWiring(
                         consensus,
                         core.leaseClock.lane());
         return new LeaseService(
-                calls,
                 core.callers,
                 core.leases,
                 core.proposals,
-                core.space,
                 LeaseRules.of(
                         core.config.timing().heartbeatInterval(),
                         core.config.timing().electionTimeout()),
@@ -162,7 +178,7 @@ record ServiceWiring(
                 core.runtime.secureRandom());
     }
 
-    private Auth auth(CallGate calls, Passwords passwords) {
+    private AuthService auth(Passwords passwords) {
         Logins logins = new Logins(
                 core.config.authentication().tokens(),
                 core.state.users(),
@@ -173,13 +189,11 @@ record ServiceWiring(
                 gate,
                 core.applyLane,
                 core.runtime.secureRandom());
-        return new AuthService(
-                calls, core.proposals, gate, core.state.users(), passwords, logins, core::publishedHeader);
+        return new AuthService(core.proposals, gate, core.state.users(), passwords, logins, core::publishedHeader);
     }
 
-    private Maintenance maintenance(CallGate calls) {
+    private MaintenanceService maintenance() {
         return new MaintenanceService(
-                calls,
                 core.proposals,
                 core.memory,
                 new MemberStatus(
@@ -206,9 +220,9 @@ record ServiceWiring(
                 core::publishedHeader);
     }
 
-    private KeysV2 keysV2(CallGate calls, Authorization users) {
+    private KeysV2 keysV2(Authorization users) {
         return new KeysV2Service(
-                calls,
+                condition(),
                 users,
                 core.proposals,
                 core.space,

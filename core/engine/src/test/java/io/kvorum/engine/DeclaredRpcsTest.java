@@ -12,9 +12,9 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.rpc.Need;
-import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.RpcService;
 import io.kvorum.api.rpc.Services;
+import io.kvorum.engine.call.Routes;
 import org.junit.jupiter.api.Test;
 
 /** The row of an RPC that is none of etcd's says who may call it, and nobody else gets through. */
@@ -42,19 +42,19 @@ class DeclaredRpcsTest {
         refused(() -> say(Need.NOTHING, UsersWorld.withToken("no.1")), ErrorCode.INVALID_AUTH_TOKEN);
     }
 
-    /** As a transport does it: by the last row of the table. */
-    @SuppressWarnings("unchecked")
     private String say(Need need, RequestContext context) throws DescriptorValidationException {
-        Services services = world.engines.node(1).engine().judged(services(need));
-        Rpc<Echo, StringValue, StringValue> rpc = (Rpc<Echo, StringValue, StringValue>)
-                services.rpcs().get(services.rpcs().size() - 1);
-        Echo echo = services.find(rpc.service()).orElseThrow();
-        EngineWorld.Call<StringValue, StringValue> call = (caller, request, reply) ->
-                ((Rpc.Unary<Echo, StringValue, StringValue>) rpc.call()).call(echo, caller, request, reply);
+        Services services = world.engines
+                .node(1)
+                .engine()
+                .calls()
+                .with(routes(need))
+                .services()
+                .build();
+        EngineWorld.Call<StringValue, StringValue> call = services::call;
         return world.engines.call(call, StringValue.of("hello"), context).getValue();
     }
 
-    private static Services services(Need need) throws DescriptorValidationException {
+    private static Routes routes(Need need) throws DescriptorValidationException {
         FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder()
                 .setName("trial.proto")
                 .setPackage("trial")
@@ -68,9 +68,9 @@ class DeclaredRpcsTest {
         FileDescriptor described =
                 FileDescriptor.buildFrom(file.build(), new FileDescriptor[] {WrappersProto.getDescriptor()});
         RpcService<Echo> echo = new RpcService<>(described.findServiceByName("Echo"), Echo.class);
-        return Services.builder()
-                .add(Echo.class, (context, text, reply) -> reply.complete(text))
-                .declare(echo.unary("Say", need, StringValue.getDefaultInstance(), Echo::say, "trial/say"))
-                .build();
+        Routes routes = new Routes();
+        routes.bind(echo.unary("Say", need, StringValue.getDefaultInstance(), Echo::say, "trial/say"), (Echo)
+                (context, text, reply) -> reply.complete(text));
+        return routes;
     }
 }

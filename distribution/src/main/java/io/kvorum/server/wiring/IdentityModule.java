@@ -5,6 +5,7 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
+import io.kvorum.engine.call.Calls;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.directory.DataDirectory;
@@ -45,11 +46,8 @@ final class IdentityModule extends AbstractModule {
             ThreadedNodeRuntime runtime,
             OpenResources resources) {
         Interceptors interceptors = authenticators.before(configured, engine);
-        return PluginServices.addTo(
-                interceptors.wrap(engine.services(), engine::userOf),
-                rpc -> interceptors.wrap(engine.judged(rpc), engine::userOf),
-                configuration,
-                runtime,
-                resources);
+        Calls calls = PluginServices.addTo(
+                interceptors.wrap(engine.calls(), engine::userOf), configuration, runtime, resources);
+        return interceptors.wrapV2(engine.services(calls), engine::userOf);
     }
 }

@@ -11,6 +11,9 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.rpc.Need;
 import io.kvorum.api.rpc.Rpc;
+import io.kvorum.engine.call.EndableStream;
+import io.kvorum.engine.call.Invocation;
+import io.kvorum.engine.call.Routes;
 import io.kvorum.spi.service.Service;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -30,20 +33,19 @@ final class HostedRpc<S, Q extends Message, A> {
         this.handlesRequestIds = service.handlesRequestIds();
     }
 
-    /** The row for transports. It does not lead to the service's object, so that no caller can skip the checks that are added to it. */
-    Rpc<Hosted, Q, A> row() {
-        Rpc.Call<Hosted, Q, A> call;
-        if (declared.call() instanceof Rpc.Unary<S, Q, A> unary) {
-            call = (Rpc.Unary<Hosted, Q, A>) (none, context, request, reply) -> unary(unary, context, request, reply);
-        } else if (declared.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
-            call = (Rpc.ServerStream<Hosted, Q, A>)
-                    (none, context, request, sink) -> serverStream(stream, context, request, sink);
-        } else {
-            call = (Rpc.BothWays<Hosted, Q, A>) (none, context, sink) -> bothWays(context, sink);
-        }
+    void addTo(Routes routes) {
         // The server cannot know the keys, and the service may act before its inner calls are checked.
-        Need need = declared.need() == Need.KEYS ? Need.IDENTITY : declared.need();
-        return new Rpc<>(declared.method(), Hosted.class, need, declared.request(), call, declared.paths());
+        routes.add(declared, this::handle).needs(declared.need() == Need.KEYS ? Need.IDENTITY : declared.need());
+    }
+
+    private void handle(Invocation<Q, A> call) {
+        if (declared.call() instanceof Rpc.Unary<S, Q, A> unary) {
+            unary(unary, call.context(), call.request(), call.reply());
+        } else if (declared.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
+            serverStream(stream, call.context(), call.request(), call.sink());
+        } else {
+            call.requests().begin(bothWays(call.context(), call.sink()));
+        }
     }
 
     /** The request counts as pending until the call has ended, or its client has gone. */
@@ -145,32 +147,25 @@ final class HostedRpc<S, Q extends Message, A> {
                 : error;
     }
 
-    /** Synchronised, because a failure ends the stream on the lane while the service may respond from another thread. */
-    private final class CheckedSink implements Sink<A> {
+    /** A failure ends the stream on the lane while the service may respond from another thread. */
+    private final class CheckedSink extends EndableStream<A> {
         final ServiceCall call;
-        private final Sink<A> client;
-        private boolean ended;
 
         CheckedSink(RequestContext context, Sink<A> client) {
-            this.client = client;
+            super(context, client, error -> {});
             this.call = ServiceCall.of(ServiceCall.Kind.STREAM, context, lane, this::fail);
         }
 
         @Override
         public synchronized boolean offer(A element) {
-            return !ended && isValid(element, call::fail) && client.offer(element);
-        }
-
-        @Override
-        public boolean isReady() {
-            return client.isReady();
+            return !hasEnded() && isValid(element, call::fail) && super.offer(element);
         }
 
         @Override
         public void onReady(Runnable signal) {
             // The transport may signal often while the service is busy.
             AtomicBoolean queued = new AtomicBoolean();
-            client.onReady(() -> {
+            super.onReady(() -> {
                 if (queued.compareAndSet(false, true)) {
                     call.execute(() -> {
                         queued.set(false);
@@ -181,19 +176,8 @@ final class HostedRpc<S, Q extends Message, A> {
         }
 
         @Override
-        public synchronized void complete() {
-            if (!ended) {
-                ended = true;
-                client.complete();
-            }
-        }
-
-        @Override
-        public synchronized void fail(KvorumException failure) {
-            if (!ended) {
-                ended = true;
-                client.fail(checked(failure));
-            }
+        public void fail(KvorumException failure) {
+            super.fail(checked(failure));
         }
     }
 }

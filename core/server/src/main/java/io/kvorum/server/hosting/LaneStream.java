@@ -39,11 +39,11 @@ final class LaneStream<Q extends Message> implements ClientStream<Q> {
     @Override
     public void request(Q request) {
         int bytes = request.getSerializedSize();
-        if (call.lane().reserve(bytes)) {
-            call.execute(() -> call.lane().release(bytes));
+        if (call.lane.reserve(bytes)) {
+            call.execute(() -> call.lane.release(bytes));
             submit(stream -> stream.request(request));
         } else if (!call.cancelled()) {
-            call.execute(() -> call.fail(call.lane().busy()));
+            call.execute(() -> call.fail(call.lane.busy()));
             call.cancel();
         }
     }

@@ -1,8 +1,9 @@
 package io.kvorum.server.hosting;
 
-import com.google.protobuf.Message;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
+import io.kvorum.engine.call.Calls;
+import io.kvorum.engine.call.Routes;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
@@ -16,7 +17,6 @@ import io.kvorum.spi.service.ServiceRpcs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.UnaryOperator;
 
 /** Creates the selected services, and adds their RPCs to the member's. */
 public final class PluginServices {
@@ -27,31 +27,29 @@ public final class PluginServices {
     /**
      * Leaves it to {@code resources} to close the services.
      *
-     * @param builtIn the member's own services, behind its interceptors
-     * @param guard puts the interceptors and the check of the caller in front of an RPC
+     * @param builtIn the member's own RPCs, behind its interceptors
      * @throws ComponentException if a service cannot be created, or its RPCs are invalid
      */
-    public static Services addTo(
-            Services builtIn,
-            UnaryOperator<Rpc<?, ?, ?>> guard,
-            Configuration configuration,
-            NodeRuntime runtime,
-            OpenResources resources) {
-        List<Rpc<?, ?, ?>> served = new ArrayList<>(builtIn.rpcs());
+    public static Calls addTo(
+            Calls builtIn, Configuration configuration, NodeRuntime runtime, OpenResources resources) {
+        List<Rpc<?, ?, ?>> served = new ArrayList<>(builtIn.services().build().rpcs());
+        Routes routes = new Routes();
         for (Part part : configuration.parts().of(Port.SERVICE)) {
             ServiceLane lane = new ServiceLane(part.name(), runtime, part::run);
-            Context context =
-                    new Context(runtime, InnerServices.of(builtIn, lane), task -> lane.execute(task, lane::logUnseen));
+            Context context = new Context(
+                    runtime,
+                    builtIn.behind(new InnerCalls(lane)).services().build(),
+                    task -> lane.execute(task, lane::logUnseen));
             Service service = resources.opened(
                     "service " + part.name(),
                     part.call(() -> ((ServiceFactory) part.factory()).create(configuration.of(part), context)));
             resources.<AutoCloseable>opened("thread of service " + part.name(), lane::warnIfBlocked);
             for (Rpc<?, ?, ?> rpc : rpcsOf(part, service, served)) {
-                served.add(guard.apply(hosted(rpc, service, lane)));
+                served.add(rpc);
+                new HostedRpc<>(rpc, service, lane).addTo(routes);
             }
         }
-        List<Rpc<?, ?, ?>> added = served.subList(builtIn.rpcs().size(), served.size());
-        return added.isEmpty() ? builtIn : builtIn.with(Hosted.class, Hosted.SERVICES, added);
+        return builtIn.with(routes);
     }
 
     private static List<Rpc<?, ?, ?>> rpcsOf(Part part, Service service, List<Rpc<?, ?, ?>> served) {
@@ -66,9 +64,5 @@ public final class PluginServices {
         } catch (IllegalArgumentException unknownMethod) {
             throw new ComponentException(refusal + unknownMethod.getMessage(), unknownMethod);
         }
-    }
-
-    private static <S, Q extends Message, A> Rpc<?, ?, ?> hosted(Rpc<S, Q, A> rpc, Service service, ServiceLane lane) {
-        return new HostedRpc<>(rpc, service, lane).row();
     }
 }

@@ -4,31 +4,37 @@ import io.kvorum.api.CallMemory;
 import io.kvorum.api.CancelActions;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
-import java.security.cert.X509Certificate;
-import java.util.List;
-import java.util.Optional;
+import io.kvorum.engine.call.ForwardingContext;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/**
- * The context of a call at a service. An exception in any task of the call fails it, and cancels its inner calls.
- *
- * @param onFailure ends the call with an error; on the lane
- */
-record ServiceCall(
-        RequestContext caller,
-        ServiceLane lane,
-        CancelActions cancellation,
-        Consumer<KvorumException> onFailure,
-        Kind kind,
-        CallMemory memory)
-        implements RequestContext {
-
+/** The context of a call at a service. An exception in any task of the call fails it, and cancels its inner calls. */
+final class ServiceCall extends ForwardingContext {
     enum Kind {
         UNARY,
         STREAM,
         /** As etcd's services see the call. Their cancel actions do not wait for the lane, because the service may block. */
         INNER
+    }
+
+    final ServiceLane lane;
+    private final Consumer<KvorumException> onFailure;
+    private final Kind kind;
+    private final CallMemory memory;
+
+    /** @param onFailure ends the call with an error; on the lane */
+    private ServiceCall(
+            RequestContext caller,
+            ServiceLane lane,
+            CancelActions cancellation,
+            Consumer<KvorumException> onFailure,
+            Kind kind,
+            CallMemory memory) {
+        super(caller, cancellation);
+        this.lane = lane;
+        this.onFailure = onFailure;
+        this.kind = kind;
+        this.memory = memory;
     }
 
     static ServiceCall of(Kind kind, RequestContext caller, ServiceLane lane, Consumer<KvorumException> onFailure) {
@@ -45,7 +51,7 @@ record ServiceCall(
     /** The context of one inner call. */
     ServiceCall inner() {
         return new ServiceCall(
-                caller,
+                wrapped,
                 lane,
                 cancellation,
                 onFailure,
@@ -73,17 +79,6 @@ record ServiceCall(
         cancel();
     }
 
-    void cancel() {
-        if (cancellation.cancel()) {
-            cancellation.run();
-        }
-    }
-
-    @Override
-    public boolean cancelled() {
-        return cancellation.isCancelled() || caller.cancelled();
-    }
-
     @Override
     public Registration onCancel(Runnable action) {
         return cancellation.add(kind == Kind.INNER ? action : () -> execute(action));
@@ -91,61 +86,16 @@ record ServiceCall(
 
     @Override
     public RequestContext detached() {
-        return new ServiceCall(caller.detached(), lane, new CancelActions(), onFailure, kind, CallMemory.UNBOUNDED);
+        return new ServiceCall(wrapped.detached(), lane, new CancelActions(), onFailure, kind, CallMemory.UNBOUNDED);
     }
 
     @Override
     public Executor homeExecutor() {
-        return kind == Kind.INNER ? caller.homeExecutor() : this::execute;
+        return kind == Kind.INNER ? wrapped.homeExecutor() : this::execute;
     }
 
     @Override
-    public long deadlineNanos() {
-        return caller.deadlineNanos();
-    }
-
-    @Override
-    public String peerAddress() {
-        return caller.peerAddress();
-    }
-
-    @Override
-    public List<X509Certificate> certificateChain() {
-        return caller.certificateChain();
-    }
-
-    @Override
-    public Optional<String> token() {
-        return caller.token();
-    }
-
-    @Override
-    public boolean requireLeader() {
-        return caller.requireLeader();
-    }
-
-    @Override
-    public boolean gateway() {
-        return caller.gateway();
-    }
-
-    @Override
-    public Optional<String> userV2() {
-        return caller.userV2();
-    }
-
-    @Override
-    public Optional<String> passwordV2() {
-        return caller.passwordV2();
-    }
-
-    @Override
-    public Optional<String> retryId() {
-        return caller.retryId();
-    }
-
-    @Override
-    public Optional<String> metadata(String name) {
-        return caller.metadata(name);
+    public CallMemory memory() {
+        return memory;
     }
 }

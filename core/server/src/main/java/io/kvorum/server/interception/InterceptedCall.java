@@ -1,10 +1,12 @@
 package io.kvorum.server.interception;
 
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.engine.call.EndableStream;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Outcome;
 import java.util.ArrayList;
@@ -63,6 +65,12 @@ final class InterceptedCall {
         LOG.error("the service failed to handle {}", method, failure);
         return KvorumException.withText(
                 StatusCode.INTERNAL, "the request failed unexpectedly; see the member's log", Retry.UNKNOWN_OUTCOME);
+    }
+
+    /** The sink through which the interceptors see the end of a stream. A refusal may end it while the service is offering a response. */
+    <A> EndableStream<A> observe(Sink<A> client) {
+        return new EndableStream<>(
+                context, client, error -> end(error == null ? Outcome.success() : Outcome.failure(error)));
     }
 
     /** For streams, whose services need not end their sinks after the client has disconnected. */

@@ -1,6 +1,6 @@
 package io.kvorum.server.interception;
 
-import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
 import io.kvorum.api.ClientStream;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
@@ -8,6 +8,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.engine.call.EndableStream;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Outcome;
 import java.util.ArrayDeque;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>While an interceptor has not decided, the stream has no demand. Requests that arrive anyway are queued and charged
  * to the call's memory. Decisions come from any thread, so all state changes run through {@link #serially}.
  */
-class InterceptedStream<Q extends Message, A> implements ClientStream<Q> {
+class InterceptedStream<Q extends MessageLite, A> implements ClientStream<Q> {
     /** Estimated heap of a waiting request, besides its serialized size. */
     private static final int REQUEST_BYTES = 256;
 
@@ -32,7 +33,7 @@ class InterceptedStream<Q extends Message, A> implements ClientStream<Q> {
     private final String method;
     private final RequestContext context;
     private final InterceptedCall opening;
-    private final ObservedSink<A> sink;
+    private final EndableStream<A> sink;
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger taskCount = new AtomicInteger();
@@ -52,7 +53,7 @@ class InterceptedStream<Q extends Message, A> implements ClientStream<Q> {
         this.method = method;
         this.context = context;
         this.opening = new InterceptedCall(chain, method, Call.Kind.STREAM, context, null);
-        this.sink = new ObservedSink<>(opening, client);
+        this.sink = opening.observe(client);
     }
 
     /** Opens the service's stream if the interceptors proceed. Called once, before the transport gets this stream. */
@@ -88,7 +89,7 @@ class InterceptedStream<Q extends Message, A> implements ClientStream<Q> {
         });
     }
 
-    private static long cost(Message request) {
+    private static long cost(MessageLite request) {
         return (long) REQUEST_BYTES + request.getSerializedSize();
     }
 

@@ -3,7 +3,6 @@ package io.kvorum.server.interception;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
-import io.kvorum.api.WatchStream;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
@@ -18,7 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * <p>Clients match the responses to create requests by their order. The service therefore receives a create request that it always
  * refuses, and its response gets the interceptor's reason. That keeps the order, the header and the service's flow control.
  */
-final class InterceptedWatch extends InterceptedStream<WatchRequest, WatchAnswer> implements WatchStream {
+final class InterceptedWatch extends InterceptedStream<WatchRequest, WatchAnswer> {
     private static final WatchRequest EMPTY_RANGE = WatchRequest.newBuilder()
             .setCreateRequest(WatchCreateRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("b"))

@@ -1,8 +1,13 @@
 package io.kvorum.server.interception;
 
+import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
+import io.kvorum.api.answer.WatchAnswer;
+import io.kvorum.engine.call.Filter;
+import io.kvorum.engine.call.HeldStream;
+import io.kvorum.engine.call.Invocation;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.interceptor.Outcome;
@@ -11,9 +16,34 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Passes calls with at most one request through the interceptors. {@link InterceptedStream} handles bidirectional streams. */
-record InterceptorChain(List<Link> links, Function<RequestContext, String> users) {
+/** The filter that passes calls through the interceptors. The v2 API, which has no RPCs, calls it directly. */
+record InterceptorChain(List<Link> links, Function<RequestContext, String> users) implements Filter {
     record Link(String name, Interceptor interceptor) {}
+
+    @Override
+    public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
+        RequestContext context = call.context();
+        switch (call.kind()) {
+            case UNARY ->
+                unary(call.method(), context, call.request(), call.reply(), reply -> call.proceed(context, reply));
+            case SERVER_STREAM ->
+                serverStream(call.method(), context, call.request(), call.sink(), sink -> call.proceed(context, sink));
+            case BIDIRECTIONAL -> {
+                HeldStream<Q> client = call.requests();
+                InterceptedStream<Q, A> stream = newStream(call.method(), context, call.sink());
+                stream.open(call::open);
+                client.begin(stream);
+            }
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the method determines the types
+    private <Q extends MessageLite, A> InterceptedStream<Q, A> newStream(
+            String method, RequestContext context, Sink<A> sink) {
+        return method.equals("etcdserverpb.Watch/Watch")
+                ? (InterceptedStream<Q, A>) new InterceptedWatch(this, method, context, (Sink<WatchAnswer>) sink)
+                : new InterceptedStream<>(this, method, context, sink);
+    }
 
     <A> void unary(
             String method,
@@ -38,7 +68,7 @@ record InterceptorChain(List<Link> links, Function<RequestContext, String> users
             String method, RequestContext context, Object request, Sink<A> sink, Consumer<Sink<A>> service) {
         InterceptedCall call = new InterceptedCall(this, method, Call.Kind.STREAM, context, request);
         call.endOnCancel();
-        Sink<A> observed = new ObservedSink<>(call, sink);
+        Sink<A> observed = call.observe(sink);
         call.start(() -> service.accept(observed), observed::fail);
     }
 }

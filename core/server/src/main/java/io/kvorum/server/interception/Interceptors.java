@@ -1,9 +1,10 @@
 package io.kvorum.server.interception;
 
-import com.google.protobuf.Message;
 import io.kvorum.api.RequestContext;
-import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
+import io.kvorum.api.v2.AuthV2;
+import io.kvorum.api.v2.KeysV2;
+import io.kvorum.engine.call.Calls;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
@@ -50,16 +51,20 @@ public final class Interceptors {
     }
 
     /**
-     * Puts the interceptors in front of the services. Without interceptors, returns {@code services} itself.
+     * Puts the interceptors in front of all RPCs. Without interceptors, returns {@code calls} itself.
      *
      * @param users gives the caller's user name, or an empty string
      */
-    public Services wrap(Services services, Function<RequestContext, String> users) {
-        return links.isEmpty() ? services : InterceptedServices.of(services, new InterceptorChain(links, users));
+    public Calls wrap(Calls calls, Function<RequestContext, String> users) {
+        return links.isEmpty() ? calls : calls.behind(new InterceptorChain(links, users));
     }
 
-    /** The same for an RPC whose row is the only way to its service. */
-    public <S, Q extends Message, A> Rpc<S, Q, A> wrap(Rpc<S, Q, A> rpc, Function<RequestContext, String> users) {
-        return links.isEmpty() ? rpc : rpc.withCall(InterceptedServices.of(rpc, new InterceptorChain(links, users)));
+    /** The same for the v2 API, which has no RPCs. */
+    public Services wrapV2(Services services, Function<RequestContext, String> users) {
+        InterceptorChain chain = new InterceptorChain(links, users);
+        return links.isEmpty()
+                ? services
+                : services.withService(KeysV2.class, keys -> new InterceptedKeysV2(keys, chain))
+                        .withService(AuthV2.class, auth -> new InterceptedAuthV2(auth, chain));
     }
 }

@@ -29,7 +29,9 @@ final class InterceptorsTest {
 
     @Test
     void withoutInterceptorsNothingIsWrapped() {
-        assertThat(member.behind()).isSameAs(member.services);
+        Interceptors none = new Interceptors(List.of());
+        assertThat(none.wrap(member.calls, caller -> "")).isSameAs(member.calls);
+        assertThat(none.wrapV2(member.services, caller -> "")).isSameAs(member.services);
     }
 
     @Test

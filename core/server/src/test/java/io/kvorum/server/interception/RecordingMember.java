@@ -8,6 +8,8 @@ import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.api.v2.AuthV2;
 import io.kvorum.api.v2.KeysV2;
+import io.kvorum.engine.call.Calls;
+import io.kvorum.engine.call.Routes;
 import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.interceptor.Interceptor;
 import io.kvorum.spi.runtime.MemoryBudget;
@@ -22,6 +24,7 @@ final class RecordingMember {
     final MemoryBudget memory = new MemoryBudget(1 << 20);
     final ClientCall context = new ClientCall(memory, "client", Runnable::run);
     final Services services;
+    final Calls calls;
     final List<Object> responses = new ArrayList<>();
     boolean clientIsReady = true;
     boolean serviceHasDemand = true;
@@ -30,19 +33,25 @@ final class RecordingMember {
     private final List<Object> lastArguments = new ArrayList<>();
 
     RecordingMember() {
-        Services.Builder builder = Services.builder()
-                .add(KeysV2.class, recording(KeysV2.class))
-                .add(AuthV2.class, recording(AuthV2.class));
+        Services.Builder builder = Services.builder();
         EtcdRpcs.ALL.stream().map(Rpc::service).distinct().forEach(type -> add(builder, type));
         services = builder.build();
+        Routes routes = new Routes();
+        EtcdRpcs.ALL.forEach(
+                rpc -> routes.bind(rpc, services.find(rpc.service()).orElseThrow()));
+        calls = new Calls(List.of()).with(routes);
     }
 
     /** The interceptors are named 0, 1 and so on. */
     Services behind(Interceptor... interceptors) {
-        return new Interceptors(IntStream.range(0, interceptors.length)
-                        .mapToObj(i -> new InterceptorChain.Link(Integer.toString(i), interceptors[i]))
-                        .toList())
-                .wrap(services, caller -> "");
+        Interceptors chain = new Interceptors(IntStream.range(0, interceptors.length)
+                .mapToObj(i -> new InterceptorChain.Link(Integer.toString(i), interceptors[i]))
+                .toList());
+        Services.Builder wrapped = chain.wrap(calls, caller -> "")
+                .services()
+                .add(KeysV2.class, recording(KeysV2.class))
+                .add(AuthV2.class, recording(AuthV2.class));
+        return chain.wrapV2(wrapped.build(), caller -> "");
     }
 
     /** The reply, sink or request of the latest recorded call. */

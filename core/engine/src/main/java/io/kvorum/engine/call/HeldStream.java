@@ -1,4 +1,4 @@
-package io.kvorum.engine;
+package io.kvorum.engine.call;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.ClientStream;
@@ -9,12 +9,14 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.stream.StreamBacklog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A client's stream that begins when it is known who the client is. What it says before is kept, up to {@value #BYTES_MAX}
- * bytes; more ends the stream.
+ * The requests of a bidirectional stream. Until the stream has passed the filters, up to {@value #BYTES_MAX} bytes of them are kept; more
+ * ends the stream.
  */
-abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
+public class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     private static final int BYTES_MAX = 1 << 20;
 
     /** Estimated heap of a kept request, besides its serialized size. */
@@ -24,9 +26,10 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     private final StreamBacklog backlog;
     private volatile Runnable demandSignal = () -> {};
     private volatile Runnable closeAction = () -> {};
+    private volatile Executor signalExecutor = Runnable::run;
     private volatile long requests;
     /** Set when all that was kept has been said. */
-    private volatile ClientStream<Q> begun;
+    private volatile @Nullable ClientStream<Q> begun;
 
     /** The rest under this object's lock. */
     private final List<Q> said = new ArrayList<>();
@@ -40,9 +43,18 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
         this.sink = sink;
     }
 
-    /** Sets what {@link #close} does besides. Before the transport gets this stream. */
-    final void onClose(Runnable action) {
-        closeAction = action;
+    /** Adds an action to {@link #close}. */
+    public final synchronized void onClose(Runnable action) {
+        Runnable earlier = closeAction;
+        closeAction = () -> {
+            earlier.run();
+            action.run();
+        };
+    }
+
+    /** Moves the client's demand signal to an executor. Before the client gets this stream. */
+    public final void signalOn(Executor executor) {
+        signalExecutor = executor;
     }
 
     /** The number of requests received so far. Any thread. */
@@ -51,7 +63,7 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     }
 
     /** Goes on with the stream itself. Once. */
-    final synchronized void begin(ClientStream<Q> stream) {
+    public final synchronized void begin(ClientStream<Q> stream) {
         stream.onDemand(() -> demandSignal.run());
         backlog.close();
         said.forEach(stream::request);
@@ -74,7 +86,7 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
 
     @Override
     public final void onDemand(Runnable signal) {
-        demandSignal = signal;
+        demandSignal = () -> signalExecutor.execute(signal);
     }
 
     @Override
@@ -91,7 +103,7 @@ abstract class HeldStream<Q extends MessageLite> implements ClientStream<Q> {
     }
 
     /** Returns the stream if it has begun meanwhile. */
-    private synchronized ClientStream<Q> hold(Q request) {
+    private synchronized @Nullable ClientStream<Q> hold(Q request) {
         if (begun == null && !closed) {
             saidBytes += request.getSerializedSize();
             if (saidBytes > BYTES_MAX || !backlog.add(REQUEST_BYTES + request.getSerializedSize())) {

@@ -1,0 +1,43 @@
+package io.kvorum.engine.call;
+
+import com.google.protobuf.MessageLite;
+import io.kvorum.api.Reply;
+import io.kvorum.api.RequestContext;
+import io.kvorum.engine.auth.Callers;
+import io.kvorum.engine.read.ReadGate;
+
+/** While authentication is enabled, identifies the caller and checks the RPC's {@link io.kvorum.api.rpc.Need}. */
+public record Identification(Callers callers, ReadGate gate) implements Filter {
+    @Override
+    public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
+        if (!callers.areAsked() || call.route.credentials == Route.Credentials.IGNORED) {
+            call.proceed();
+            return;
+        }
+        resolve(call.context(), call.reply(), () -> {
+            if (call.route.credentials == Route.Credentials.RESOLVED
+                    || Refusals.passes(() -> check(call), call.reply())) {
+                call.proceed();
+            }
+        });
+    }
+
+    /** Continues when this member has applied the login of the caller's token (R215), or the authenticators have verified it. */
+    public void resolve(RequestContext context, Reply<?> reply, Runnable next) {
+        if (callers.areAsked() && callers.isAhead(context)) {
+            gate.enterUnlessReadOnly(() -> callers.authenticate(context, reply, next), reply::fail);
+        } else {
+            callers.authenticate(context, reply, next);
+        }
+    }
+
+    private void check(Invocation<?, ?> call) {
+        call.caller = callers.identify(call.context());
+        switch (call.route.need) {
+            // Keys are checked where they are read or written.
+            case NOTHING, KEYS -> {}
+            case IDENTITY -> callers.rightsOf(call.caller).requireIdentity();
+            case ROOT -> callers.rightsOf(call.caller).requireRoot();
+        }
+    }
+}

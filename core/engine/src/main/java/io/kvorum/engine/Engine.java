@@ -7,6 +7,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.rpc.Need;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.apply.Applier;
+import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.auth.OutsideUsers;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.backup.Backups;
@@ -15,6 +16,7 @@ import io.kvorum.engine.call.Identification;
 import io.kvorum.engine.call.Route;
 import io.kvorum.engine.cluster.ClusterMeters;
 import io.kvorum.engine.cluster.FeatureActivation;
+import io.kvorum.engine.cluster.Leadership;
 import io.kvorum.engine.cluster.OwnRemoval;
 import io.kvorum.engine.cluster.SelfPublication;
 import io.kvorum.engine.cluster.VersionDecision;
@@ -75,6 +77,7 @@ public final class Engine {
     private final Core core;
     private final Applier applier;
     private final Components components = new Components();
+    private final Leadership leadership = new Leadership();
     private final MembershipNews membership;
     private final OwnRemoval ownRemoval;
     private final WatchFeed watches;
@@ -174,6 +177,7 @@ public final class Engine {
                 backups,
                 new ClusterMeters(config, runtime.metrics(), cluster),
                 publication,
+                leadership,
                 new VersionDecision(config, runtime, core.applyLane, cluster, peers, core.proposals));
         checkpointing.map(applier::checkpoints).ifPresent(components::add);
     }
@@ -380,6 +384,16 @@ public final class Engine {
         return context.userV2()
                 .map(user -> core.state.usersV2().areAsked() ? user : "")
                 .orElseGet(() -> core.callers.nameOf(context));
+    }
+
+    /** Identifies the callers of RPCs. */
+    public Callers callers() {
+        return core.callers;
+    }
+
+    /** Reports whether this member leads. */
+    public Leadership leadership() {
+        return leadership;
     }
 
     /** This engine's RPCs behind its filters, to which a server may add both. After {@link #start}. */

@@ -62,6 +62,8 @@ final class RulesOfAllRpcsTest {
                 world.node(1).service(Lease.class)::grant,
                 LeaseGrantRequest.newBuilder().setID(1).setTTL(1_000).build());
         world.call(world.node(1).service(Kv.class)::put, PUT);
+        // The response does not wait for the followers.
+        world.run(Duration.ofMillis(100));
     }
 
     @ParameterizedTest

@@ -63,6 +63,26 @@ tests:
           - labels: ALERTS{alertname="KvorumRestarts", alertstate="firing", severity="critical", instance="ill"}
             value: 1
 
+  - name: fingerprints
+    interval: 1m
+    input_series:
+      - series: kvorum_member_diverged{instance="ill"}
+        values: 0x4 1x5
+      - series: kvorum_fingerprint_mismatches_total{instance="peer"}
+        values: 0x4 1x5
+      - series: kvorum_fingerprint_mismatches_total{instance="well"}
+        values: 0x10
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 9m
+        exp_samples:
+          - labels: ALERTS{alertname="KvorumDataDiffers", alertstate="firing", severity="critical", instance="ill"}
+            value: 1
+          - labels: ALERTS{alertname="KvorumDataDiffers", alertstate="firing", severity="critical", instance="peer"}
+            value: 1
+
   - name: progress and heap
     interval: 1m
     input_series:

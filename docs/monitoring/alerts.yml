@@ -49,6 +49,16 @@ groups:
             Writes are rejected while this member is the leader. Free space on the disk that holds wal/ (--wal-dir); the
             member then recovers automatically.
 
+      - alert: KvorumDataDiffers
+        expr: increase(kvorum_fingerprint_mismatches_total[10m]) > 0 or kvorum_member_diverged == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: The member {{ $labels.instance }} and another member have different data.
+          description: >-
+            Run kvorumctl endpoint status --cluster, and replace the member that differs from the majority, unless
+            --auto-rejoin has done so. If there is no majority, keep all data directories until you know which data is correct.
+
       - alert: KvorumMemberStalled
         expr: kvorum_member_stalled == 1
         for: 1m

@@ -72,7 +72,7 @@ class DeclaredRpcTest {
 
             assertThat(answer.getValue()).isEqualTo("over gRPC");
             assertThat(node.post("/v3/trial/say", "{\"value\":\"as JSON\"}").body())
-                    .isEqualTo("{\"value\":\"as JSON\"}");
+                    .isEqualTo("\"as JSON\"");
             assertThat(node.metrics()
                             .count(
                                     "grpc_server_started_total",

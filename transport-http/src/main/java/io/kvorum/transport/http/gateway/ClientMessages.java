@@ -33,7 +33,7 @@ final class ClientMessages<Q extends Message> {
     private final CallMemory memory;
     private final UnreadBytes unread;
     private final int bytesMax;
-    private final ObjectEnds ends = new ObjectEnds();
+    private final ObjectEnds ends;
     private byte[] begun = {};
     private int length;
     private long taken;
@@ -47,11 +47,13 @@ final class ClientMessages<Q extends Message> {
      * @param bytesMax longest object that is read
      */
     ClientMessages(
+            ObjectEnds ends,
             Function<byte[], List<Q>> reader,
             ClientStream<Q> client,
             Consumer<KvorumException> refusal,
             HttpExchange exchange,
             int bytesMax) {
+        this.ends = ends;
         this.reader = reader;
         this.client = client;
         this.refusal = refusal;

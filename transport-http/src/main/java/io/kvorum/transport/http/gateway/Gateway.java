@@ -20,9 +20,11 @@ import io.kvorum.transport.http.exchange.HttpExchange;
 import io.kvorum.transport.http.exchange.HttpHandler;
 import io.kvorum.transport.http.exchange.HttpSettings;
 import io.kvorum.transport.http.exchange.HttpStatus;
+import io.kvorum.transport.http.json.AnyTypes;
 import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.JsonSyntaxException;
 import io.kvorum.transport.http.json.MessageReader;
+import io.kvorum.transport.http.json.ObjectEnds;
 import io.kvorum.transport.netty.CountedCall;
 import io.kvorum.transport.netty.MethodMetrics;
 import io.netty.util.concurrent.Future;
@@ -136,12 +138,16 @@ public final class Gateway {
                 Q request = request(route, exchange);
                 CountedCall counted = count(route, context);
                 counted.received();
-                unary.call(service, context, request, counted.counting(reply(exchange)));
+                unary.call(service, context, request, counted.counting(reply(exchange, types(route))));
             } else if (route.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
                 Q request = request(route, exchange);
                 CountedCall counted = count(route, context);
                 counted.received();
-                stream.call(service, context, request, new GatewayStream<>(exchange, context, clock, counted));
+                stream.call(
+                        service,
+                        context,
+                        request,
+                        new GatewayStream<>(exchange, context, clock, counted, types(route)));
             } else if (route.call() instanceof Rpc.BothWays<S, Q, A> stream) {
                 open(route, stream, service, context, exchange);
             }
@@ -159,7 +165,11 @@ public final class Gateway {
     }
 
     private <Q extends Message> Q request(Rpc<?, Q, ?> route, HttpExchange exchange) {
-        return checked(reader(exchange).read(exchange.takeBody(), route.request(), exchange.memory()));
+        return checked(reader(exchange).read(exchange.takeBody(), route.request(), exchange.memory(), types(route)));
+    }
+
+    private static AnyTypes types(Rpc<?, ?, ?> route) {
+        return new AnyTypes(route.method().getFile());
     }
 
     private MessageReader reader(HttpExchange exchange) {
@@ -182,11 +192,16 @@ public final class Gateway {
     private <S, Q extends Message, A> void open(
             Rpc<S, Q, A> rpc, Rpc.BothWays<S, Q, A> stream, S service, RequestContext context, HttpExchange exchange) {
         CountedCall counted = count(rpc, context);
-        GatewayStream<A> sink = new GatewayStream<>(exchange, context, clock, counted);
+        GatewayStream<A> sink = new GatewayStream<>(exchange, context, clock, counted, types(rpc));
         ClientStream<Q> client = stream.open(service, context, sink);
 
         ClientMessages<Q> messages = new ClientMessages<>(
-                text -> requests(text, rpc, exchange, counted), client, sink::fail, exchange, settings.bodyBytesMax());
+                new ObjectEnds(rpc.request().getDescriptorForType()),
+                text -> requests(text, rpc, exchange, counted),
+                client,
+                sink::fail,
+                exchange,
+                settings.bodyBytesMax());
         sink.onEnd(() -> {
             messages.close();
             client.close();
@@ -198,7 +213,7 @@ public final class Gateway {
     private <Q extends Message> List<Q> requests(
             byte[] json, Rpc<?, Q, ?> rpc, HttpExchange exchange, CountedCall counted) {
         Reader text = new InputStreamReader(new ByteArrayInputStream(json), StandardCharsets.UTF_8.newDecoder());
-        List<Q> requests = reader(exchange).readAll(text, rpc.request(), exchange.memory());
+        List<Q> requests = reader(exchange).readStreamed(text, rpc.request(), exchange.memory(), types(rpc));
         for (Q request : requests) {
             checked(request);
             counted.received();
@@ -227,10 +242,10 @@ public final class Gateway {
         exchange.abandon();
     }
 
-    private static <A> Reply<A> reply(HttpExchange exchange) {
+    private static <A> Reply<A> reply(HttpExchange exchange, AnyTypes types) {
         // On the event loop, not on the thread that completes: that one may be applying the log.
         return Reply.of(
-                answer -> exchange.answer(out -> JsonAnswer.send(answer, form(exchange), out, exchange.home())),
+                answer -> exchange.answer(out -> JsonAnswer.send(answer, form(exchange), types, out, exchange.home())),
                 failure -> exchange.answer(GatewayErrors.of(failure)));
     }
 }

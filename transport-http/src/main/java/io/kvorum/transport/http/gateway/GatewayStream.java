@@ -14,6 +14,7 @@ import io.kvorum.transport.http.exchange.HttpExchange;
 import io.kvorum.transport.http.exchange.HttpOutput;
 import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.exchange.PartedAnswer;
+import io.kvorum.transport.http.json.AnyTypes;
 import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.MessageWriter;
 import io.kvorum.transport.netty.CountedCall;
@@ -35,6 +36,7 @@ final class GatewayStream<T> implements Sink<T> {
 
     private final HttpExchange exchange;
     private final BytesForm form;
+    private final AnyTypes types;
     private final CountedCall counted;
     private volatile boolean busy;
 
@@ -49,7 +51,8 @@ final class GatewayStream<T> implements Sink<T> {
     private boolean ending;
     private boolean over;
 
-    GatewayStream(HttpExchange exchange, RequestContext context, Clock clock, CountedCall counted) {
+    GatewayStream(HttpExchange exchange, RequestContext context, Clock clock, CountedCall counted, AnyTypes types) {
+        this.types = types;
         this.counted = counted;
         this.exchange = exchange;
         this.form = Gateway.form(exchange);
@@ -148,7 +151,7 @@ final class GatewayStream<T> implements Sink<T> {
             return;
         }
         counted.sent();
-        element = new MessageWriter(next, form);
+        element = new MessageWriter(next, form, types);
         write("{\"result\":");
     }
 

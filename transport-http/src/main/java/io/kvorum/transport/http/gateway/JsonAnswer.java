@@ -4,6 +4,7 @@ import io.kvorum.transport.http.exchange.HttpAnswer;
 import io.kvorum.transport.http.exchange.HttpOutput;
 import io.kvorum.transport.http.exchange.HttpStatus;
 import io.kvorum.transport.http.exchange.PartedAnswer;
+import io.kvorum.transport.http.json.AnyTypes;
 import io.kvorum.transport.http.json.BytesForm;
 import io.kvorum.transport.http.json.MessageWriter;
 import io.netty.channel.EventLoop;
@@ -22,8 +23,8 @@ final class JsonAnswer {
      *
      * @param value what {@link MessageWriter} writes
      */
-    static void send(Object value, BytesForm form, HttpOutput out, EventLoop home) {
+    static void send(Object value, BytesForm form, AnyTypes types, HttpOutput out, EventLoop home) {
         HttpAnswer head = new HttpAnswer(HttpStatus.OK, headers(form), new byte[0]);
-        PartedAnswer.send(head, new MessageWriter(value, form)::writeTo, out, home);
+        PartedAnswer.send(head, new MessageWriter(value, form, types)::writeTo, out, home);
     }
 }

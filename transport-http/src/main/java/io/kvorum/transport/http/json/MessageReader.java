@@ -12,6 +12,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.kvorum.api.CallMemory;
 import io.kvorum.api.error.ErrorCode;
@@ -19,6 +20,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.StatusCode;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Turns JSON into messages as the gateway's contract wants it (H22-H28), in time that grows with the length of the text
  * and no faster. Safe for any thread.
  *
- * <p>Not protobuf's own converter, whose rules for names, enums, bytes and numbers are not etcd's.
+ * <p>Not protobuf's own converter, whose rules for names, enums, bytes and numbers are not etcd's. The well-known types in
+ * plug-ins' messages go to {@link WellKnownReader}.
  */
 public final class MessageReader {
     /** As deep as protobuf itself nests messages. */
@@ -47,8 +50,11 @@ public final class MessageReader {
     /** What an object costs whose JSON may be two characters long. */
     private static final int MESSAGE_BYTES = 128;
 
+    /** The shortest decimal form of the largest float, which is slightly above its exact value. */
+    private static final double FLOAT_MAX = 3.4028235e38;
+
     /** Names are not kept from one text to the next, and the length of a text has been judged before. */
-    private static final JsonFactory JSON = JsonFactory.builder()
+    static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -73,26 +79,42 @@ public final class MessageReader {
      * @throws KvorumException if there is no memory for it
      */
     public <Q extends Message> Q read(Reader text, Q prototype, CallMemory memory) {
-        List<Q> first = read(text, prototype, 1, memory);
+        return read(text, prototype, memory, AnyTypes.beside(prototype));
+    }
+
+    /** The same for a message that may contain an {@code Any}. */
+    public <Q extends Message> Q read(Reader text, Q prototype, CallMemory memory, AnyTypes types) {
+        List<Q> first = read(text, prototype, 1, memory, types, false);
         return first.isEmpty() ? prototype : first.get(0);
     }
 
     /** Reads all values of a text, one after the other (H51). */
     public <Q extends Message> List<Q> readAll(Reader text, Q prototype, CallMemory memory) {
-        return read(text, prototype, Integer.MAX_VALUE, memory);
+        return read(text, prototype, Integer.MAX_VALUE, memory, AnyTypes.beside(prototype), false);
+    }
+
+    /** The same for a part of a stream. The memory is given back afterwards, because the call may last indefinitely. */
+    public <Q extends Message> List<Q> readStreamed(Reader text, Q prototype, CallMemory memory, AnyTypes types) {
+        return read(text, prototype, Integer.MAX_VALUE, memory, types, true);
     }
 
     @SuppressWarnings("unchecked") // a builder of a prototype builds the prototype's type
-    private <Q extends Message> List<Q> read(Reader text, Q prototype, int valuesMax, CallMemory memory) {
+    private <Q extends Message> List<Q> read(
+            Reader text, Q prototype, int valuesMax, CallMemory memory, AnyTypes types, boolean release) {
         List<Q> values = new ArrayList<>(1);
         try (JsonParser in = JSON.createParser(text)) {
-            Reading reading = new Reading(in, memory);
+            Reading reading = new Reading(in, memory, types);
             while (values.size() < valuesMax && in.nextToken() != null) {
                 Message.Builder builder = prototype.newBuilderForType();
-                reading.members(builder, DEPTH_MAX);
+                reading.message(builder, DEPTH_MAX);
                 values.add((Q) builder.build());
             }
+            if (release) {
+                reading.release();
+            }
             return values;
+        } catch (UninitializedMessageException incomplete) {
+            throw new JsonSyntaxException(incomplete.getMessage(), 0);
         } catch (JsonProcessingException noJson) {
             long position =
                     noJson.getLocation() == null ? 0 : noJson.getLocation().getCharOffset();
@@ -135,20 +157,64 @@ public final class MessageReader {
         return decoder.decode(joined);
     }
 
+    /** Reads a copied value, whose first token is the current one. */
+    interface Rereading {
+        void read(Reading copy, JsonParser tokens) throws IOException;
+    }
+
     /** One text. Each method begins at the first token of what it reads and ends at the last one. */
-    private final class Reading {
+    final class Reading {
         private final JsonParser in;
         private final CallMemory memory;
+        private final AnyTypes types;
         private int messages;
+        private long taken;
+        private boolean byFields;
 
-        Reading(JsonParser in, CallMemory memory) {
+        Reading(JsonParser in, CallMemory memory, AnyTypes types) {
             this.in = in;
             this.memory = memory;
+            this.types = types;
         }
 
-        void members(Message.Builder builder, int depthLeft) throws IOException {
+        AnyTypes types() {
+            return types;
+        }
+
+        void message(Message.Builder builder, int depthLeft) throws IOException {
+            WellKnownType type = WellKnownType.of(builder.getDescriptorForType());
+            if (type == WellKnownType.NONE || byFields) {
+                members(builder, depthLeft);
+            } else {
+                new WellKnownReader(this, in, builder, depthLeft).read(type);
+            }
+        }
+
+        /** Reads a well-known type, and those inside it, like ordinary messages. */
+        void byFields(Message.Builder builder, int depthLeft) throws IOException {
+            byFields = true;
+            members(builder, depthLeft);
+            byFields = false;
+        }
+
+        void reread(String json, Rereading action) throws IOException {
+            try (JsonParser tokens = JSON.createParser(new StringReader(json))) {
+                Reading copy = new Reading(tokens, memory, types);
+                copy.take((long) Character.BYTES * json.length());
+                tokens.nextToken();
+                action.read(copy, tokens);
+                copy.release();
+            }
+        }
+
+        /** Checks the depth of one more message, and pays for it. */
+        void enter(int depthLeft) {
             requireDepth(depthLeft);
             payFor(++messages);
+        }
+
+        private void members(Message.Builder builder, int depthLeft) throws IOException {
+            enter(depthLeft);
             require(JsonToken.START_OBJECT, "{");
             Map<String, FieldDescriptor> fields =
                     names.computeIfAbsent(builder.getDescriptorForType(), MessageReader::fieldNames);
@@ -164,7 +230,7 @@ public final class MessageReader {
                 if (!seen.add(field)) {
                     throw JsonSyntaxException.at(in, "duplicate field \"" + name + "\"");
                 }
-                if (in.nextToken() != JsonToken.VALUE_NULL) {
+                if (in.nextToken() != JsonToken.VALUE_NULL || isNullable(field)) {
                     OneofDescriptor union = field.getContainingOneof();
                     if (union != null && !seen.add(union)) {
                         throw JsonSyntaxException.at(in, "oneof " + union.getFullName() + " is already set");
@@ -174,19 +240,36 @@ public final class MessageReader {
             }
         }
 
+        private boolean isNullable(FieldDescriptor field) {
+            return !byFields && !field.isRepeated() && WellKnownType.hasNull(field);
+        }
+
         private void payFor(int count) {
-            if (count % MESSAGES_AT_ONCE == 0 && !memory.take((long) MESSAGES_AT_ONCE * MESSAGE_BYTES)) {
+            if (count % MESSAGES_AT_ONCE == 0) {
+                take((long) MESSAGES_AT_ONCE * MESSAGE_BYTES);
+            }
+        }
+
+        private void take(long bytes) {
+            if (!memory.take(bytes)) {
                 throw ErrorCode.TOO_MANY_REQUESTS.exception().deliveredAs(StatusCode.RESOURCE_EXHAUSTED);
+            }
+            taken += bytes;
+        }
+
+        private void release() {
+            if (taken > 0) {
+                memory.give(taken);
             }
         }
 
         private void requireDepth(int depthLeft) {
-            if (depthLeft == 0) {
+            if (depthLeft <= 0) {
                 throw JsonSyntaxException.at(in, "nested too deeply");
             }
         }
 
-        private void require(JsonToken token, String name) {
+        void require(JsonToken token, String name) {
             if (in.currentToken() != token) {
                 throw JsonSyntaxException.at(in, "expected " + name);
             }
@@ -267,17 +350,17 @@ public final class MessageReader {
         /** Messages for which an empty list is not the same as none have a flag beside it, such as {@code roles_given}. */
         private void noteEmptyList(Message.Builder builder, FieldDescriptor field) {
             FieldDescriptor flag = builder.getDescriptorForType().findFieldByName(field.getName() + "_given");
-            if (flag != null) {
+            if (flag != null && flag.getFile().getName().startsWith("v2pb/")) {
                 builder.setField(flag, true);
             }
         }
 
         /** One value, or null for one that is to be ignored. */
-        private Object value(Message.Builder builder, FieldDescriptor field, int depthLeft) throws IOException {
+        Object value(Message.Builder builder, FieldDescriptor field, int depthLeft) throws IOException {
             return switch (field.getJavaType()) {
                 case MESSAGE -> {
                     Message.Builder nested = builder.newBuilderForField(field);
-                    members(nested, depthLeft - 1);
+                    message(nested, depthLeft - 1);
                     yield nested.build();
                 }
                 case BYTE_STRING -> bytes(field);
@@ -288,10 +371,13 @@ public final class MessageReader {
                     }
                     yield in.currentToken() == JsonToken.VALUE_TRUE;
                 }
-                case ENUM -> enumValue(field.getEnumType());
+                case ENUM ->
+                    in.currentToken() == JsonToken.VALUE_NULL && WellKnownType.hasNull(field)
+                            ? field.getEnumType().findValueByNumber(0)
+                            : enumValue(field.getEnumType());
                 case INT -> (int) JsonInteger.read(in, field, 32);
                 case LONG -> JsonInteger.read(in, field, 64);
-                case FLOAT -> (float) JsonFloat.read(in, Float.MAX_VALUE);
+                case FLOAT -> (float) JsonFloat.read(in, FLOAT_MAX);
                 case DOUBLE -> JsonFloat.read(in, Double.MAX_VALUE);
             };
         }
@@ -327,7 +413,7 @@ public final class MessageReader {
         }
 
         /** JSON can name halves of characters, which no bytes stand for. */
-        private ByteString utf8(String text) {
+        ByteString utf8(String text) {
             try {
                 return ByteString.copyFrom(StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text)));
             } catch (CharacterCodingException half) {

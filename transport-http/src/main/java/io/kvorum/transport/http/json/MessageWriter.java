@@ -27,9 +27,16 @@ public final class MessageWriter {
 
     private final BytesForm form;
 
+    private final AnyTypes types;
+
+    public MessageWriter(Message message, BytesForm form) {
+        this(message, form, AnyTypes.beside(message));
+    }
+
     /** @param value what {@link AnswerFields#of} understands */
-    public MessageWriter(Object value, BytesForm form) {
+    public MessageWriter(Object value, BytesForm form, AnyTypes types) {
         this.form = form;
+        this.types = types;
         rest.push(object(value));
     }
 
@@ -52,9 +59,31 @@ public final class MessageWriter {
 
     private Step object(Object value) {
         return out -> {
-            out.writeByte('{');
-            members(AnswerFields.of(value).iterator(), true).write(out);
+            StandardForm standard = StandardForm.of(value, types);
+            if (standard instanceof StandardForm.Unwrapped unwrapped) {
+                field(out, unwrapped.field(), unwrapped.value());
+            } else if (standard instanceof StandardForm.Text text) {
+                text(out, text.json());
+            } else if (standard instanceof StandardForm.Packed packed) {
+                packed(out, packed);
+            } else {
+                out.writeByte('{');
+                members(AnswerFields.of(value).iterator(), true).write(out);
+            }
         };
+    }
+
+    private void packed(ByteBuf out, StandardForm.Packed any) {
+        StringBuilder head = new StringBuilder("{\"" + AnyTypes.TYPE_MEMBER + "\":");
+        string(head, any.typeUrl());
+        text(out, head);
+        if (WellKnownType.of(any.content().getDescriptorForType()) == WellKnownType.NONE) {
+            rest.push(members(AnswerFields.of(any.content()).iterator(), false));
+        } else {
+            text(out, ",\"value\":");
+            rest.push(end -> end.writeByte('}'));
+            rest.push(object(any.content()));
+        }
     }
 
     private Step members(Iterator<AnswerFields> fields, boolean first) {
@@ -66,16 +95,20 @@ public final class MessageWriter {
             AnswerFields next = fields.next();
             text(out, (first ? "\"" : ",\"") + next.field().getName() + "\":");
             rest.push(members(fields, false));
-            if (next.field().isMapField()) {
-                out.writeByte('{');
-                rest.push(entries(((List<?>) next.value()).iterator(), true));
-            } else if (next.field().isRepeated()) {
-                out.writeByte('[');
-                rest.push(elements(next.field(), ((List<?>) next.value()).iterator(), true));
-            } else {
-                value(out, next.field(), next.value());
-            }
+            field(out, next.field(), next.value());
         };
+    }
+
+    private void field(ByteBuf out, FieldDescriptor field, Object value) {
+        if (field.isMapField()) {
+            out.writeByte('{');
+            rest.push(entries(((List<?>) value).iterator(), true));
+        } else if (field.isRepeated()) {
+            out.writeByte('[');
+            rest.push(elements(field, ((List<?>) value).iterator(), true));
+        } else {
+            value(out, field, value);
+        }
     }
 
     private Step elements(FieldDescriptor field, Iterator<?> elements, boolean first) {
@@ -121,7 +154,7 @@ public final class MessageWriter {
                 string(quoted, (String) value);
                 text(out, quoted);
             }
-            case ENUM -> text(out, name((EnumValueDescriptor) value));
+            case ENUM -> text(out, WellKnownType.hasNull(field) ? "null" : name((EnumValueDescriptor) value));
             case UINT64, FIXED64 -> text(out, '"' + Long.toUnsignedString((Long) value) + '"');
             case INT64, SINT64, SFIXED64 -> text(out, "\"" + value + '"');
             case UINT32, FIXED32 -> text(out, Integer.toUnsignedString((Integer) value));

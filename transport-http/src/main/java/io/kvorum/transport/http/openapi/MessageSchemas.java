@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.kvorum.transport.http.json.WellKnownType;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +24,8 @@ final class MessageSchemas {
 
     /** Where the schema of a message is; it will be written with those that it names. */
     String reference(Descriptor message) {
-        if (messages.putIfAbsent(message.getFullName(), message) == null) {
+        if (messages.putIfAbsent(message.getFullName(), message) == null
+                && WellKnownType.of(message) == WellKnownType.NONE) {
             for (FieldDescriptor field : message.getFields()) {
                 if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                     reference(field.getMessageType());
@@ -42,14 +44,7 @@ final class MessageSchemas {
     void write(JsonGenerator out) throws IOException {
         for (Descriptor message : messages.values()) {
             out.writeObjectFieldStart(message.getFullName());
-            out.writeStringField("type", "object");
-            out.writeObjectFieldStart("properties");
-            for (FieldDescriptor field : message.getFields()) {
-                out.writeObjectFieldStart(field.getName());
-                writeField(out, field);
-                out.writeEndObject();
-            }
-            out.writeEndObject();
+            writeMessage(out, message);
             out.writeEndObject();
         }
         for (Descriptor message : lines.values()) {
@@ -57,6 +52,23 @@ final class MessageSchemas {
         }
         writeWrapped(out, "ErrorLine", "error", ERROR);
         writeError(out);
+    }
+
+    private void writeMessage(JsonGenerator out, Descriptor message) throws IOException {
+        switch (WellKnownType.of(message)) {
+            case NONE -> {
+                out.writeStringField("type", "object");
+                out.writeObjectFieldStart("properties");
+                for (FieldDescriptor field : message.getFields()) {
+                    out.writeObjectFieldStart(field.getName());
+                    writeField(out, field);
+                    out.writeEndObject();
+                }
+                out.writeEndObject();
+            }
+            case WRAPPER -> writeType(out, message.findFieldByName("value"));
+            default -> WellKnownSchemas.write(out, WellKnownType.of(message));
+        }
     }
 
     private static void writeWrapped(JsonGenerator out, String name, String field, String reference)
@@ -126,6 +138,10 @@ final class MessageSchemas {
     }
 
     private static void writeEnum(JsonGenerator out, FieldDescriptor field) throws IOException {
+        if (WellKnownType.hasNull(field)) {
+            out.writeStringField("type", "null");
+            return;
+        }
         out.writeStringField("type", "string");
         out.writeArrayFieldStart("enum");
         for (EnumValueDescriptor value : field.getEnumType().getValues()) {

@@ -78,7 +78,7 @@ final class Mirror implements InvocationHandler {
         try {
             return mirrored(method.invoke(target, arguments));
         } catch (InvocationTargetException thrown) {
-            throw thrown.getTargetException();
+            throw HiddenPlugins.explain(thrown.getTargetException());
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -130,6 +130,8 @@
     <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
     <license-plugin.version>2.7.1</license-plugin.version>
     <archetype-plugin.version>3.4.1</archetype-plugin.version>
+    <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
+    <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
     <!-- gRPC and Protocol Buffers. protoc has a version of its own: messages run on a newer runtime than the
@@ -1025,12 +1027,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>${enforcer-plugin.version}</version>
           <dependencies>
             <dependency>
               <groupId>org.codehaus.mojo</groupId>
               <artifactId>extra-enforcer-rules</artifactId>
-              <version>1.12.1</version>
+              <version>${extra-enforcer-rules.version}</version>
             </dependency>
           </dependencies>
           <executions>

@@ -5,7 +5,8 @@
     example.sources, example.tests   its files
     example.protos                   optional: its .proto files
     example.package                  optional: their package below io.kvorum.docs
-    example.prefix                   of its classes; becomes "My"
+    example.prefix                   of its classes; becomes the archetype's property classPrefix, or "My" in the names of tests,
+                                     which are not packaged, so that one documented command runs them in every project
     example.name                     of its part; becomes the artifact's id
     gap.code, gap.replacement        optional: a decision that is left to the author, and what stands in its place
 -->
@@ -29,7 +30,9 @@
       <copy todir="${templates}/@{folder}" encoding="UTF-8" overwrite="true">
         <filelist dir="../../../e2e/src/test/java/io/kvorum/docs/${example.package}" files="@{files}"/>
         <filtermapper>
-          <replacestring from="${example.prefix}" to="My"/>
+          <replaceregex pattern="^${example.prefix}(?=\w*Test\.java)" replace="My"/>
+          <replacestring from="${example.prefix}" to="__classPrefix__"/>
+          <replacestring from="${example.name}.proto" to="__artifactId__.proto"/>
         </filtermapper>
         <filterchain>
           <linecontainsregexp negate="true">
@@ -37,7 +40,12 @@
           </linecontainsregexp>
           <replacestring from="io.kvorum.docs.${example.package}" to="$${package}"/>
           <replacestring from=" of the page" to=""/>
-          <replaceregex pattern="\b${example.prefix}(?=[A-Z])" replace="My" flags="g"/>
+          <replaceregex pattern="\b${example.prefix}(?=\w*Test\b)" replace="My" flags="g"/>
+          <replaceregex pattern="\b${example.prefix}(?=[A-Z])" replace="%PREFIX%" flags="g"/>
+          <replacestring from="%PREFIX%" to="$${classPrefix}"/>
+          <!-- The names and paths of a service's methods must be unique in a server -->
+          <replacestring from="package ${example.name};" to="package $${package};"/>
+          <replacestring from='"${example.name}/' to='"%NAME%/'/>
           <replaceregex pattern='(return "|code |wal-|transport-|storage |log |consensus )${example.name}(?=["} -])' replace="\1%NAME%" flags="g"/>
           <replacestring from="%NAME%" to="$${artifactId}"/>
         </filterchain>

@@ -117,16 +117,16 @@ final class PluginProjectIT {
                 .contains("--consensus=mine")
                 .doesNotContain("TODO");
         assertThat(outputs.get(points.indexOf("consensus")))
-                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyContractTest")
-                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyClusterContractTest")
-                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.MyFuzzTest");
+                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.mine.MyContractTest")
+                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.mine.MyClusterContractTest")
+                .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.mine.MyFuzzTest");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void withThatDecisionMadeItIsTestedSimulatedPackagedAndCompared() throws Exception {
         Path project = project("storage");
-        Path source = project.resolve("src/main/java/com/example/MyStorage.java");
+        Path source = project.resolve("src/main/java/com/example/mine/MineStorage.java");
         String libraryVersion = Files.readString(Page.ROOT.resolve("pom.xml")).split("</?pcollections.version>")[1];
         replace(source, "// TODO STO-5", "frozen = true; //");
         replace(
@@ -139,7 +139,7 @@ final class PluginProjectIT {
                 report(0, project, "--checks=rules,simulation,performance --rounds=1 --seconds=0.2 --store-keys=300");
 
         assertThat(output)
-                .contains("in com.example.MyContractTest", "in com.example.MySimulationTest")
+                .contains("in com.example.mine.MyContractTest", "in com.example.mine.MySimulationTest")
                 .contains("rules: passed", "1 of 1 simulated runs passed", "Too few seeds", "performance: passed")
                 .doesNotContain("DEBUG io.grpc");
         assertThat(project.resolve("target/report.html"))
@@ -155,19 +155,19 @@ final class PluginProjectIT {
 
         // Without checksums and without the hook that would show it, no test fails.
         replace(
-                project.resolve("src/main/java/com/example/RowFile.java"),
+                project.resolve("src/main/java/com/example/mine/RowFile.java"),
                 "checksum.getValue()",
                 "0 * checksum.getValue()");
         replace(
-                project.resolve("src/test/java/com/example/MyContractTest.java"),
+                project.resolve("src/test/java/com/example/mine/MyContractTest.java"),
                 "@Override\n    protected boolean damage",
                 "boolean unused");
         assertThat(report(1, project, "--checks=rules", "-Dtest=MyContractTest#*sto8*"))
                 .contains("INCOMPLETE", "was skipped: the test class provides no way to damage a row");
-        replace(project.resolve("src/main/java/com/example/RowFile.java"), "0 * checksum", "checksum");
+        replace(project.resolve("src/main/java/com/example/mine/RowFile.java"), "0 * checksum", "checksum");
 
         // A missing sync fails the project's own tests, and real power cuts confirm it.
-        replace(project.resolve("src/main/java/com/example/RowFile.java"), "draft.sync();", "");
+        replace(project.resolve("src/main/java/com/example/mine/RowFile.java"), "draft.sync();", "");
         assertThat(build.run(1, project, "test", "-Dtest=MyContractTest#*whatWasFlushed*"))
                 .contains("check for a missing sync");
         BenchmarkTool.assumePowerCuts();

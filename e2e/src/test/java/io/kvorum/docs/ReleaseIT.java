@@ -89,7 +89,7 @@ final class ReleaseIT {
 
         // The archetype leaves one statement to its user.
         replace(
-                directory.resolve("mine/src/main/java/com/example/MyInterceptor.java"),
+                directory.resolve("mine/src/main/java/com/example/mine/MineInterceptor.java"),
                 "// TODO INT-1",
                 "call.refuse(io.kvorum.api.error.ErrorCode.PERMISSION_DENIED.exception()); //");
 

@@ -96,6 +96,45 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
       </plugin>
+      <!-- All plug-ins share one class path, where a class would hide another one with the same name -->
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>@enforcer-plugin.version@</version>
+        <dependencies>
+          <dependency>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>extra-enforcer-rules</artifactId>
+            <version>@extra-enforcer-rules.version@</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <banDuplicateClasses>
+                  <message>Two jars have a class with the same name. Move one plug-in to another package, or exclude one of the jars.</message>
+                  <scopes>
+                    <scope>compile</scope>
+                    <scope>runtime</scope>
+                  </scopes>
+                  <findAllDuplicates>true</findAllDuplicates>
+                  <ignoreWhenIdentical>true</ignoreWhenIdentical>
+                  <ignoreClasses>
+                    <ignoreClass>module-info</ignoreClass>
+                    <ignoreClass>META-INF.*</ignoreClass>
+                    <!-- Apache Ratis bundles these annotations -->
+                    <ignoreClass>org.jspecify.annotations.*</ignoreClass>
+                  </ignoreClasses>
+                </banDuplicateClasses>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Takes the launchers and the JVM options from Kvorum's own distribution -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -140,11 +179,37 @@
           </execution>
         </executions>
       </plugin>
-      <!-- RocksDB's jar has native libraries for 15 platforms. This copies it with only one -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
         <executions>
+          <!-- Fails if two jars would get the same name in lib/, or if the server cannot load its plug-ins together -->
+          <execution>
+            <id>check-plugins</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <pathconvert property="jars" refid="maven.runtime.classpath" pathsep=" ">
+                  <flattenmapper/>
+                </pathconvert>
+                <loadresource property="twice">
+                  <propertyresource name="jars"/>
+                  <filterchain>
+                    <containsregex pattern="^(?:.* )?(\S+) (?:.* )?\1(?: .*)?$" replace="\1"/>
+                  </filterchain>
+                </loadresource>
+                <fail if="twice" message="Two dependencies are named #[[${twice}]]#. Give one of them another artifact ID."/>
+                <java classname="io.kvorum.server.Main" classpathref="maven.runtime.classpath" fork="true" failonerror="true"
+                      outputproperty="help" logError="true">
+                  <arg value="--help"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <!-- RocksDB's jar has native libraries for 15 platforms. This copies it with only one -->
           <execution>
             <phase>prepare-package</phase>
             <goals>

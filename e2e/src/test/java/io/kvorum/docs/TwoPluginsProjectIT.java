@@ -1,0 +1,167 @@
+package io.kvorum.docs;
+
+import static io.kvorum.docs.ProjectFiles.replace;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kvorum.e2e.Http;
+import io.kvorum.server.process.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Generates two services and a custom server as the pages say, and builds them together. */
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+final class TwoPluginsProjectIT {
+    private static final String SERVER_TEST = """
+            package com.example.mine;
+
+            @io.kvorum.junit.KvorumTest(settings = "services=mine")
+            class ServerTest {
+                @org.junit.jupiter.api.Test
+                void starts(java.net.URI endpoint) {}
+            }
+            """;
+
+    @TempDir
+    static Path directory;
+
+    private static SeparateBuild build;
+    private static String serverPom;
+
+    @BeforeAll
+    static void generate() throws Exception {
+        build = new SeparateBuild(directory).withArchive();
+        assumeTrue(
+                build.has("kvorum-archetype-server") && build.has("kvorum-archetype-service"),
+                "the archetypes are not packaged");
+        generate("docs/plugins/service.md", "mine");
+        generate("docs/plugins/service.md", "work-queue");
+        generate("docs/custom-server.md", "my-server");
+        serverPom = Files.readString(directory.resolve("my-server/pom.xml"));
+    }
+
+    private static void generate(String page, String artifact) throws IOException, InterruptedException {
+        String plugin =
+                "org.apache.maven.plugins:maven-archetype-plugin:" + System.getProperty("archetype-plugin.version");
+        String command = Page.of(page).blocks("sh").get(0).code();
+        build.run(
+                directory,
+                command.replace("mvn -B archetype", plugin)
+                        .replace("-DartifactId=mine", "-DartifactId=" + artifact)
+                        .split("[\\s\\\\]+"));
+    }
+
+    @Test
+    void bothServeInOneServer() throws Exception {
+        buildServer(0, "work-queue", dependency("com.example", "work-queue"));
+        Path project = directory.resolve("my-server");
+        new Shell(project).succeed("tar xf target/my-server-1.0-SNAPSHOT.tar.gz");
+
+        try (ServerProcess server = ServerProcess.packagedIn(
+                project.resolve("my-server-1.0-SNAPSHOT"), project, "--services=mine,work-queue")) {
+            String url = server.start().endpoint() + "/v3/%s/increment";
+            assertThat(Http.post(url.formatted("mine"), "{\"key\": \"a\"}").body())
+                    .isEqualTo("{\"value\":\"1\"}");
+            assertThat(Http.post(url.formatted("work-queue"), "{\"key\": \"a\"}")
+                            .body())
+                    .isEqualTo("{\"value\":\"2\"}");
+        }
+        assertThat(directory.resolve("work-queue/src/main/java/com/example/work_queue/WorkQueuePlugin.java"))
+                .exists();
+    }
+
+    @Test
+    void twoClassesWithOneNameFailTheBuild() throws Exception {
+        Path copy = copyOfMine("same-classes");
+        replace(copy.resolve("pom.xml"), "<artifactId>mine<", "<artifactId>same-classes<");
+        replace(copy.resolve("src/main/java/com/example/mine/MinePlugin.java"), "\"mine\"", "\"other\"");
+
+        assertThat(buildServer(1, "same-classes", dependency("com.example", "same-classes")))
+                .contains("Two jars have a class with the same name", "com/example/mine/MinePlugin.class");
+    }
+
+    @Test
+    void twoServicesWithOneNameFailTheBuild() throws Exception {
+        Path copy = directory.resolve("same-name");
+        build.copy(directory.resolve("work-queue"), copy);
+        replace(copy.resolve("pom.xml"), "<artifactId>work-queue<", "<artifactId>same-name<");
+        replace(
+                copy.resolve("src/main/java/com/example/work_queue/WorkQueuePlugin.java"),
+                "\"work-queue\"",
+                "\"mine\"");
+
+        assertThat(buildServer(1, "same-name", dependency("com.example", "same-name")))
+                .contains("the service \"mine\" is provided by two plug-ins", "same-name-1.0-SNAPSHOT.jar");
+    }
+
+    @Test
+    void twoJarsWithOneNameFailTheBuild() throws Exception {
+        Path copy = directory.resolve("same-jar");
+        build.copy(directory.resolve("work-queue"), copy);
+        replace(copy.resolve("pom.xml"), "<artifactId>work-queue<", "<artifactId>mine<");
+        replace(copy.resolve("pom.xml"), "<groupId>com.example<", "<groupId>org.example<");
+
+        assertThat(buildServer(1, "same-jar", dependency("org.example", "mine")))
+                .contains("Two dependencies are named mine-1.0-SNAPSHOT.jar");
+    }
+
+    @Test
+    void kvorumTestNamesTheDependencyThatMakesItFindThePlugin() throws Exception {
+        Path project = copyOfMine("tested");
+        Files.writeString(project.resolve("src/test/java/com/example/mine/ServerTest.java"), SERVER_TEST);
+
+        addTestDependency(project, "kvorum-junit");
+        assertThat(build.run(1, project, "test", "-Dtest=ServerTest"))
+                .contains("com.example.mine.MinePlugin, add the test dependency io.kvorum:kvorum-testing");
+
+        addTestDependency(project, "kvorum-testing");
+        assertThat(build.run(project, "test", "-Dtest=ServerTest")).contains("Tests run: 1, Failures: 0, Errors: 0");
+    }
+
+    private static Path copyOfMine(String folder) throws IOException {
+        build.copy(directory.resolve("mine"), directory.resolve(folder));
+        return directory.resolve(folder);
+    }
+
+    private static void addTestDependency(Path project, String artifact) throws IOException {
+        replace(
+                project.resolve("pom.xml"),
+                "</dependencies>",
+                "<dependency><groupId>io.kvorum</groupId><artifactId>" + artifact + "</artifactId>"
+                        + "<version>${kvorum.version}</version><scope>test</scope></dependency></dependencies>");
+    }
+
+    /** Builds the plug-in {@code mine}, the one in {@code folder}, and a server with both. */
+    private static String buildServer(int status, String folder, String dependency)
+            throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("my-server/pom.xml"),
+                serverPom.replace("<!-- Add more plug-ins here -->", dependency("com.example", "mine") + dependency));
+        String modules = Stream.of("mine", folder, "my-server")
+                .map("<module>%s</module>"::formatted)
+                .collect(Collectors.joining());
+        Files.writeString(directory.resolve("pom.xml"), """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>test</groupId>
+              <artifactId>all</artifactId>
+              <version>1</version>
+              <packaging>pom</packaging>
+              <modules>%s</modules>
+            </project>""".formatted(modules));
+        return build.run(status, directory, "package", "-Dmaven.test.skip");
+    }
+
+    private static String dependency(String group, String artifact) {
+        return "<dependency><groupId>" + group + "</groupId><artifactId>" + artifact
+                + "</artifactId><version>1.0-SNAPSHOT</version></dependency>";
+    }
+}

@@ -1,5 +1,6 @@
 package io.kvorum.audit;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import io.kvorum.api.answer.TxnAnswer;
 import io.kvorum.api.error.StatusCode;
@@ -21,14 +22,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Writes a line when a modifying call or a login ends, and when the v2 API denies a permission. Streams are not audited: they read,
- * renew leases, or copy the data.
+ * Writes a line when a modifying call or a login ends, and when the v2 API denies a permission. The stream of a plug-in's service
+ * may modify something, so it gets a line too, and so does each request on it.
  */
 record AuditInterceptor(AuditLog log, Clock clock) implements Interceptor {
     @Override
     public void intercept(Call call) {
-        if (call.kind() == Call.Kind.UNARY && !call.isReadOnly()) {
-            call.request(Message.class).ifPresent(request -> call.onEnd(beginLine(call, request)));
+        if (!call.isReadOnly()) {
+            call.onEnd(beginLine(call, call.request(Message.class).orElse(Empty.getDefaultInstance())));
         } else {
             checkedChange(call)
                     .ifPresent(change -> call.onEnd(outcome -> {

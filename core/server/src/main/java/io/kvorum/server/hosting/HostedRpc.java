@@ -24,12 +24,14 @@ final class HostedRpc<S, Q extends Message, A> {
     private final Rpc<S, Q, A> declared;
     private final S service;
     private final ServiceLane lane;
+    private final PendingRequests pending;
     private final boolean handlesRequestIds;
 
-    HostedRpc(Rpc<S, Q, A> declared, Service service, ServiceLane lane) {
+    HostedRpc(Rpc<S, Q, A> declared, Service service, ServiceLane lane, long pendingBytesMax) {
         this.declared = declared;
         this.service = declared.service().cast(service);
         this.lane = lane;
+        this.pending = new PendingRequests(lane, declared.method().getName(), pendingBytesMax);
         this.handlesRequestIds = service.handlesRequestIds();
     }
 
@@ -57,7 +59,7 @@ final class HostedRpc<S, Q extends Message, A> {
         Consumer<Runnable> release = once();
         Consumer<Runnable> respond = once();
         Consumer<Runnable> end = response -> {
-            release.accept(() -> lane.release(bytes));
+            release.accept(() -> pending.release(bytes));
             respond.accept(response);
         };
         // Interceptors see a cancellation at once, even if the service blocks. The request's memory is in use until the
@@ -95,7 +97,7 @@ final class HostedRpc<S, Q extends Message, A> {
         if (admits(context, bytes, sink::fail)) {
             CheckedSink responses = new CheckedSink(context, sink);
             responses.call.execute(() -> {
-                lane.release(bytes);
+                pending.release(bytes);
                 method.call(service, responses.call, request, responses);
             });
         }
@@ -103,10 +105,10 @@ final class HostedRpc<S, Q extends Message, A> {
 
     private ClientStream<Q> bothWays(RequestContext context, Sink<A> sink) {
         CheckedSink responses = new CheckedSink(context, sink);
-        LaneStream<Q> requests = new LaneStream<>(responses.call);
+        LaneStream<Q> requests = new LaneStream<>(responses.call, pending);
         if (admits(context, 0, responses::fail)) {
             responses.call.execute(() -> {
-                lane.release(0);
+                pending.release(0);
                 requests.open(() -> ((Rpc.BothWays<S, Q, A>) declared.call()).open(service, responses.call, responses));
             });
         }
@@ -122,8 +124,8 @@ final class HostedRpc<S, Q extends Message, A> {
                     Retry.NEVER));
             return false;
         }
-        if (!lane.reserve(bytes)) {
-            refuse.accept(lane.busy());
+        if (!pending.reserve(bytes)) {
+            refuse.accept(pending.busy());
             return false;
         }
         return true;

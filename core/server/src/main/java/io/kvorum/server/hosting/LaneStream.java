@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Passes a client's requests to a service's stream on its lane. It asks for the next request when the service has taken the last. */
 final class LaneStream<Q extends Message> implements ClientStream<Q> {
     private final ServiceCall call;
+    private final PendingRequests pending;
 
     /** The opening counts as a task. */
     private final AtomicInteger tasks = new AtomicInteger(1);
@@ -20,7 +21,8 @@ final class LaneStream<Q extends Message> implements ClientStream<Q> {
     /** Confined to the lane; null before the opening and after the end. */
     private @Nullable ClientStream<Q> service;
 
-    LaneStream(ServiceCall call) {
+    LaneStream(ServiceCall call, PendingRequests pending) {
+        this.pending = pending;
         this.call = call;
     }
 
@@ -39,11 +41,11 @@ final class LaneStream<Q extends Message> implements ClientStream<Q> {
     @Override
     public void request(Q request) {
         int bytes = request.getSerializedSize();
-        if (call.lane.reserve(bytes)) {
-            call.execute(() -> call.lane.release(bytes));
+        if (pending.reserve(bytes)) {
+            call.execute(() -> pending.release(bytes));
             submit(stream -> stream.request(request));
         } else if (!call.cancelled()) {
-            call.execute(() -> call.fail(call.lane.busy()));
+            call.execute(() -> call.fail(pending.busy()));
             call.cancel();
         }
     }

@@ -5,6 +5,7 @@ import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.call.Calls;
 import io.kvorum.engine.call.Routes;
 import io.kvorum.server.config.Configuration;
+import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
 import io.kvorum.server.runtime.OpenResources;
@@ -46,7 +47,8 @@ public final class PluginServices {
             resources.<AutoCloseable>opened("thread of service " + part.name(), lane::warnIfBlocked);
             for (Rpc<?, ?, ?> rpc : rpcsOf(part, service, served)) {
                 served.add(rpc);
-                new HostedRpc<>(rpc, service, lane).addTo(routes);
+                new HostedRpc<>(rpc, service, lane, configuration.get(PartSettings.SERVICE_PENDING_BYTES))
+                        .addTo(routes);
             }
         }
         return builtIn.with(routes);

@@ -17,7 +17,7 @@ final class ServiceCall extends ForwardingContext {
         INNER
     }
 
-    final ServiceLane lane;
+    private final ServiceLane lane;
     private final Consumer<KvorumException> onFailure;
     private final Kind kind;
     private final CallMemory memory;

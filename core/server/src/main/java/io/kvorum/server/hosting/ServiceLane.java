@@ -15,24 +15,19 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The thread of one service. Requests must {@link #reserve} room first. Other tasks continue admitted work, and are never refused. Any
- * thread.
- */
+/** The thread of one service. It never refuses a task, because {@link PendingRequests} bounds the requests that cause them. Any thread. */
 final class ServiceLane {
-    /** For the pending requests, so that a service that blocks cannot use up the memory of other clients. */
-    static final long PENDING_BYTES_MAX = 16 << 20;
-
-    /** Estimated heap of a call, besides its request. */
-    private static final int CALL_BYTES = 2048;
-
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLane.class);
     private static final int TASKS_PER_TURN = 256;
 
     private static final long BLOCKED_SECONDS = 2;
     private static final long NO_TASK = Long.MIN_VALUE;
 
-    private final String name;
+    final String name;
+
+    /** Of all methods together. */
+    final AtomicLong pendingBytes = new AtomicLong();
+
     private final Clock clock;
 
     /** When the running task began; {@link #NO_TASK} if there is none, or if it has been reported. */
@@ -40,7 +35,6 @@ final class ServiceLane {
 
     private final Consumer<Runnable> asPlugin;
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
-    private final AtomicLong pendingBytes = new AtomicLong();
     private final Signal signal;
 
     private record Task(Runnable work, Consumer<KvorumException> onFailure) {}
@@ -58,28 +52,6 @@ final class ServiceLane {
                         pendingBytes::get,
                         "service",
                         name);
-    }
-
-    /** Returns whether there was room. A request of any size fits while no other is pending. */
-    boolean reserve(int requestBytes) {
-        warnIfBlocked();
-        long before = pendingBytes.getAndAdd((long) CALL_BYTES + requestBytes);
-        if (before > 0 && before + CALL_BYTES + requestBytes > PENDING_BYTES_MAX) {
-            release(requestBytes);
-            return false;
-        }
-        return true;
-    }
-
-    void release(int requestBytes) {
-        pendingBytes.addAndGet(-((long) CALL_BYTES + requestBytes));
-    }
-
-    KvorumException busy() {
-        return KvorumException.withText(
-                StatusCode.RESOURCE_EXHAUSTED,
-                "too many requests are waiting for the service \"" + name + "\"",
-                Retry.SAFE);
     }
 
     /** @param onFailure gets the error for the caller if the task throws; on the lane */

@@ -33,6 +33,12 @@ public final class PartSettings {
     public static final ConfigKey<String> EXPORTERS = ConfigKey.text("exporters", "", "Exporters, comma-separated.");
     public static final ConfigKey<String> SERVICES =
             ConfigKey.text("services", "", "Services of plug-ins, comma-separated.");
+    public static final ConfigKey<Long> SERVICE_PENDING_BYTES = ConfigKey.bytes(
+            "service-pending-bytes",
+            16L << 20,
+            4L << 10,
+            1L << 40,
+            "Memory limit for the pending requests of each method of a plug-in's service. A request counts as its size plus 2 KiB.");
     public static final ConfigKey<String> PLUGIN_DIR = ConfigKey.text(
             "plugin-dir",
             "",
@@ -121,6 +127,7 @@ public final class PartSettings {
                 Setting.active(PARTS, AUTHENTICATORS),
                 Setting.active(PARTS, EXPORTERS),
                 Setting.active(PARTS, SERVICES),
+                Setting.active(PARTS, SERVICE_PENDING_BYTES),
                 Setting.active(PARTS, EXPORT_HISTORY_BYTES),
                 Setting.active(PARTS, PLUGIN_DIR),
                 Setting.active(PARTS, MEMORY_BUDGET_BYTES),

@@ -2,6 +2,7 @@ package io.kvorum.api;
 
 import io.kvorum.api.error.KvorumException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The receiving end of a stream of answers (watch, keep-alive, range stream, snapshot, observe), with back-pressure.
@@ -47,34 +48,36 @@ public interface Sink<T> {
     /** Ends the stream with an error, after the elements already taken. Ready or not; only the first end counts. */
     void fail(KvorumException failure);
 
+    /**
+     * A sink that is always ready, for a consumer that handles each element at once.
+     *
+     * @since 1.15
+     */
+    static <T> Sink<T> of(Consumer<? super T> onElement, Runnable onComplete, Consumer<KvorumException> onFailure) {
+        return new DerivedSink<>(
+                element -> {
+                    onElement.accept(element);
+                    return true;
+                },
+                () -> true,
+                signal -> {},
+                onComplete,
+                onFailure);
+    }
+
+    /**
+     * A sink that converts its elements for this one, and shares this one's back-pressure and end.
+     *
+     * @param convert runs again for an element that is offered again
+     * @since 1.15
+     */
+    default <S> Sink<S> mapping(Function<? super S, ? extends T> convert) {
+        return new DerivedSink<>(
+                source -> offer(convert.apply(source)), this::isReady, this::onReady, this::complete, this::fail);
+    }
+
     /** One that hands its elements to this sink, and leaves it to others how the stream ends. */
     default Sink<T> endingBy(Runnable onComplete, Consumer<KvorumException> onFailure) {
-        Sink<T> taker = this;
-        return new Sink<>() {
-            @Override
-            public boolean offer(T element) {
-                return taker.offer(element);
-            }
-
-            @Override
-            public boolean isReady() {
-                return taker.isReady();
-            }
-
-            @Override
-            public void onReady(Runnable signal) {
-                taker.onReady(signal);
-            }
-
-            @Override
-            public void complete() {
-                onComplete.run();
-            }
-
-            @Override
-            public void fail(KvorumException failure) {
-                onFailure.accept(failure);
-            }
-        };
+        return new DerivedSink<>(this::offer, this::isReady, this::onReady, onComplete, onFailure);
     }
 }

@@ -1,11 +1,11 @@
 package io.kvorum.api.rpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.kvorum.api.ClientStream;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
-import io.kvorum.api.answer.Answer;
+import io.kvorum.api.Sink;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,13 +27,15 @@ import java.util.function.UnaryOperator;
 public final class Services {
     private final Map<Class<?>, Object> services;
     private final List<Rpc<?, ?, ?>> rpcs;
+    private final Supplier<Optional<Services>> fallback;
 
     /** Those that were called by their request, under its type. */
     private final Map<Class<?>, Rpc<?, ?, ?>> called = new ConcurrentHashMap<>();
 
-    private final Map<String, Rpc<?, ?, ?>> calledByName = new ConcurrentHashMap<>();
+    private final Map<String, NamedRpc<?, ?, ?>> calledByName = new ConcurrentHashMap<>();
 
-    private Services(Map<Class<?>, Object> services, List<Rpc<?, ?, ?>> rpcs) {
+    private Services(Map<Class<?>, Object> services, List<Rpc<?, ?, ?>> rpcs, Supplier<Optional<Services>> fallback) {
+        this.fallback = fallback;
         this.services = services;
         this.rpcs = rpcs;
     }
@@ -59,14 +62,14 @@ public final class Services {
 
     /** The same services, called in another way by whoever goes by {@link #rpcs()}. */
     public Services withRpcs(UnaryOperator<Rpc<?, ?, ?>> change) {
-        return new Services(services, rpcs.stream().<Rpc<?, ?, ?>>map(change).toList());
+        return new Services(services, rpcs.stream().<Rpc<?, ?, ?>>map(change).toList(), fallback);
     }
 
     /** The same services, one of which is called in another way by whoever looks it up. */
     public <S> Services withService(Class<S> service, UnaryOperator<S> change) {
         Map<Class<?>, Object> changed = new HashMap<>(services);
         find(service).ifPresent(present -> changed.put(service, change.apply(present)));
-        return new Services(changed, rpcs);
+        return new Services(changed, rpcs, fallback);
     }
 
     /**
@@ -81,7 +84,17 @@ public final class Services {
         more.rpcs.clear();
         more.rpcs.addAll(rpcs);
         more.rpcs.addAll(itsRpcs);
-        return more.add(service, implementation).build();
+        return more.add(service, implementation).build().withFallback(fallback);
+    }
+
+    /**
+     * The same services, which pass the calls by a name that they do not know to others, for example to ones that are created later.
+     *
+     * @param others asked for each such call; empty while there are none
+     * @since 1.15
+     */
+    public Services withFallback(Supplier<Optional<Services>> others) {
+        return new Services(services, rpcs, others);
     }
 
     /**
@@ -93,45 +106,61 @@ public final class Services {
      * @since 1.14
      */
     public <A> void call(String method, RequestContext context, Message request, Parser<A> response, Reply<A> reply) {
-        Rpc<?, ?, ?> named = calledByName.computeIfAbsent(
-                method,
-                name -> rpcs.stream()
-                        .filter(rpc -> rpc.call() instanceof Rpc.Unary
-                                && name.equals(rpc.fullName())
-                                && find(rpc.service()).isPresent())
-                        .findFirst()
-                        .orElse(null));
-        if (named == null) {
-            reply.fail(
-                    KvorumException.withText(StatusCode.UNIMPLEMENTED, "unknown unary method " + method, Retry.NEVER));
-            return;
-        }
-        Reply<Object> encoded = Reply.of(
-                result -> parse(
-                        response,
-                        result instanceof Answer<?> answer ? answer.toByteArray() : ((Message) result).toByteArray(),
-                        reply::complete,
-                        reply),
-                reply::fail);
-        parse(
-                named.request().getParserForType(),
-                request.toByteArray(),
-                own -> call(named, context, own, encoded),
-                reply);
+        named(method, Rpc.Unary.class, "unary", reply::fail)
+                .ifPresent(rpc -> rpc.unary(context, request, response, reply));
     }
 
-    private static <M> void parse(Parser<M> parser, byte[] bytes, Consumer<M> next, Reply<?> reply) {
-        M message;
-        try {
-            message = parser.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException mismatch) {
-            reply.fail(KvorumException.withText(
-                    StatusCode.INTERNAL,
-                    "a message has another type than the method: " + mismatch.getMessage(),
-                    Retry.NEVER));
-            return;
+    /**
+     * The same for an RPC with one request and a stream of responses. Cancelling the context ends the stream.
+     *
+     * @since 1.15
+     */
+    public <A> void serverStream(
+            String method, RequestContext context, Message request, Parser<A> response, Sink<A> sink) {
+        named(method, Rpc.ServerStream.class, "server-streaming", sink::fail)
+                .ifPresent(rpc -> rpc.serverStream(context, request, response, sink));
+    }
+
+    /**
+     * The same for an RPC with a stream of requests.
+     *
+     * @return takes the requests; the caller closes it
+     * @since 1.15
+     */
+    public <A> ClientStream<Message> bothWays(String method, RequestContext context, Parser<A> response, Sink<A> sink) {
+        return named(method, Rpc.BothWays.class, "bidirectional", sink::fail)
+                .map(rpc -> rpc.bothWays(context, response, sink))
+                .orElseGet(NamedRpc::closed);
+    }
+
+    private Optional<NamedRpc<?, ?, ?>> named(
+            String method, Class<?> kind, String kindName, Consumer<KvorumException> onUnknown) {
+        NamedRpc<?, ?, ?> named = named(method);
+        if (named == null || !kind.isInstance(named.rpc().call())) {
+            onUnknown.accept(KvorumException.withText(
+                    StatusCode.UNIMPLEMENTED, "unknown " + kindName + " method " + method, Retry.NEVER));
+            return Optional.empty();
         }
-        next.accept(message);
+        return Optional.of(named);
+    }
+
+    /** Null if the method is unknown, or its service is absent. */
+    private NamedRpc<?, ?, ?> named(String method) {
+        NamedRpc<?, ?, ?> named = calledByName.computeIfAbsent(
+                method,
+                name -> rpcs.stream()
+                        .filter(rpc -> name.equals(rpc.fullName())
+                                && find(rpc.service()).isPresent())
+                        .findFirst()
+                        .map(rpc -> bound(rpc))
+                        .orElse(null));
+        return named != null
+                ? named
+                : fallback.get().map(others -> others.named(method)).orElse(null);
+    }
+
+    private <S> NamedRpc<?, ?, ?> bound(Rpc<S, ?, ?> rpc) {
+        return new NamedRpc<>(rpc, find(rpc.service()).orElseThrow());
     }
 
     /**
@@ -187,7 +216,7 @@ public final class Services {
 
         /** The services added so far. */
         public Services build() {
-            return new Services(new HashMap<>(services), List.copyOf(rpcs));
+            return new Services(new HashMap<>(services), List.copyOf(rpcs), Optional::empty);
         }
     }
 }

@@ -47,7 +47,7 @@ final class IdentityModule extends AbstractModule {
             OpenResources resources) {
         Interceptors interceptors = authenticators.before(configured, engine);
         Calls calls = PluginServices.addTo(
-                interceptors.wrap(engine.calls(), engine::userOf), configuration, runtime, resources);
+                engine, interceptors.wrap(engine.calls(), engine::userOf), configuration, runtime, resources);
         return interceptors.wrapV2(engine.services(calls), engine::userOf);
     }
 }

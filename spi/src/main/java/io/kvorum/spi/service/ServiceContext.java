@@ -1,12 +1,18 @@
 package io.kvorum.spi.service;
 
+import io.kvorum.api.RequestContext;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.Experimental;
+import io.kvorum.spi.runtime.Cancellable;
+import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
+import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
- * What the server provides to a service. Safe for any thread.
+ * What the server provides to a service. Safe for any thread. The default methods are for tests: they describe a member
+ * that never leads, and whose authentication is disabled.
  *
  * @since 1.14
  */
@@ -16,11 +22,71 @@ public interface ServiceContext {
     NodeRuntime runtime();
 
     /**
-     * etcd's v3 services. Their calls pass the interceptors, and have the permissions of the context that is passed. Their replies and sinks
-     * are called on the service's thread. The member may have no leader yet while the factory runs.
+     * etcd's v3 services, and by name those of all plug-ins (SVC-10). Their calls pass the interceptors, and have the permissions of the
+     * context that is passed. Their replies and sinks are called on the service's thread. While the factory runs, the member may have no
+     * leader yet, and the plug-ins' services are unknown.
      */
     Services services();
 
     /** Runs tasks on the service's thread, and logs their exceptions. It never refuses a task, so the service must bound their number. */
     Executor executor();
+
+    /**
+     * Runs a task once on the service's thread, and logs its exception (SVC-6). A task that is cancelled on that thread before it has begun
+     * does not run. The service must bound the number of its timers.
+     *
+     * @param delay the least time until the task runs; a negative one counts as zero
+     * @since 1.15
+     */
+    default Cancellable schedule(Duration delay, Runnable task) {
+        Timer timer = new Timer(task);
+        timer.await(runtime()
+                .schedule(
+                        runtime().lane("service-timers", Timer.LANE_CAPACITY, LaneKind.UPKEEP),
+                        delay.isNegative() ? Duration.ZERO : delay,
+                        () -> executor().execute(timer)));
+        return timer;
+    }
+
+    /**
+     * Runs a task like {@link #schedule}, after each interval, until it is cancelled. An exception does not end the repetition.
+     *
+     * @param interval the time before the first run, and from the end of each run to the next
+     * @throws IllegalArgumentException if the interval is not positive
+     * @since 1.15
+     */
+    default Cancellable repeat(Duration interval, Runnable task) {
+        return Timer.repeating(this, interval, task);
+    }
+
+    /**
+     * Tells a listener, on the service's thread, whether this member is the leader, and then each time that changes (SVC-7). A member that
+     * is cut off learns late that it was replaced, so two members can do a leader's work at once: guard its writes with comparisons.
+     *
+     * @since 1.15
+     */
+    default void onLeadership(Consumer<Boolean> listener) {
+        executor().execute(() -> listener.accept(false));
+    }
+
+    /**
+     * The user name of a call's context, as in the audit log (SVC-8). Empty if authentication is disabled, if the caller is anonymous, or if
+     * its identity has been revoked.
+     *
+     * @since 1.15
+     */
+    default String userOf(RequestContext call) {
+        return "";
+    }
+
+    /**
+     * The context for the service's background work (SVC-9). Its calls are those of the local user {@code kvorum-service/NAME}, to which the
+     * operator grants roles. It has no deadline, and is never cancelled. Pass this object itself, because its token alone is invalid.
+     * Do not use it for a caller's request, which would bypass that caller's permissions.
+     *
+     * @since 1.15
+     */
+    default RequestContext ownContext() {
+        return RequestContext.background(Runnable::run);
+    }
 }

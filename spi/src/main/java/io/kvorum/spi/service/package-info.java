@@ -10,6 +10,21 @@
  * <tr><td>SVC-4</td><td>A write whose outcome is unknown is not repeated.</td></tr>
  * <tr><td>SVC-5</td><td>{@code close} may be called repeatedly, and while calls are still in progress.</td></tr>
  * </table>
+ *
+ * <table>
+ * <caption>What the server guarantees to a service; the server's own tests check each</caption>
+ * <tr><td>SVC-6</td><td>Timers run on the service's thread, never early, and only after all services have been created. An exception in one
+ * is logged, and stops neither the member nor a repetition.</td></tr>
+ * <tr><td>SVC-7</td><td>A leadership listener is called on the service's thread, first with the current state and then with each
+ * change.</td></tr>
+ * <tr><td>SVC-8</td><td>{@code userOf} gives the name of the user whose permissions the call's inner calls have.</td></tr>
+ * <tr><td>SVC-9</td><td>Calls with {@code ownContext} have the permissions of the local user {@code kvorum-service/NAME}. No token,
+ * password or certificate identifies that user.</td></tr>
+ * <tr><td>SVC-10</td><td>A service can call any service by name. That call passes the same interceptors and checks as a client's.</td></tr>
+ * <tr><td>SVC-11</td><td>A local user's call or stream keeps its identity after its token has expired. It loses that identity when the user
+ * is deleted or gets a new password.</td></tr>
+ * <tr><td>SVC-12</td><td>Calls that are pending in one method do not cause calls of another method to be refused.</td></tr>
+ * </table>
  */
 @NullMarked
 package io.kvorum.spi.service;

@@ -65,7 +65,8 @@ public final class Callers {
      * @param next runs otherwise, on this thread or the call's executor
      */
     public void authenticate(RequestContext context, Reply<?> reply, Runnable next) {
-        Credential credential = outside == null || !areAsked() ? null : outsideCredential(context);
+        Credential credential =
+                outside == null || !areAsked() || KnownCaller.in(context) != null ? null : outsideCredential(context);
         if (credential == null) {
             next.run();
         } else {
@@ -113,6 +114,10 @@ public final class Callers {
 
     /** When the identity of a call from an outside user expires, in wall-clock milliseconds; 0 if it has already been dropped. */
     public long outsideExpiry(RequestContext context) {
+        KnownCaller known = KnownCaller.in(context);
+        if (known != null) {
+            return known.expiresMilliseconds;
+        }
         Credential credential = outside == null ? null : outsideCredential(context);
         if (credential == null) {
             return context.token().map(RememberedToken::expiry).orElse(0L);
@@ -146,13 +151,17 @@ public final class Callers {
         if (!view.isEnabled()) {
             return Caller.ANONYMOUS;
         }
+        KnownCaller known = KnownCaller.in(context);
+        if (known != null) {
+            return known.at(view, clock.wallMilliseconds());
+        }
         Caller outsider = outside == null ? null : outsideCaller(context, view);
         if (outsider != null) {
             return outsider;
         }
         if (context.token().isPresent()) {
             Caller caller = ofToken(context.token().get(), view);
-            if (caller == null) {
+            if (caller == null || KnownCaller.isService(caller.user())) {
                 throw new KvorumException(ErrorCode.INVALID_AUTH_TOKEN);
             }
             return caller;
@@ -161,6 +170,7 @@ public final class Callers {
             return Caller.ANONYMOUS;
         }
         return CommonName.of(context.certificateChain().get(0))
+                .filter(name -> !KnownCaller.isService(name))
                 .map(name -> new Caller(name, view.revision()))
                 .orElse(Caller.ANONYMOUS);
     }
@@ -192,6 +202,10 @@ public final class Callers {
                     .orElse(null);
         }
         return null;
+    }
+
+    AuthView view() {
+        return store.published();
     }
 
     /** What a caller may do in the published state. */

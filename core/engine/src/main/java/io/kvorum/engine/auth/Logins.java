@@ -82,7 +82,7 @@ public final class Logins {
             return;
         }
         User user = view.users().get(request.getName());
-        if (user != null && user.getOptions().getNoPassword()) {
+        if (user != null && (user.getOptions().getNoPassword() || KnownCaller.isService(request.getName()))) {
             reply.fail(new KvorumException(ErrorCode.PASSWORD_FOR_NO_PASSWORD_USER));
             return;
         }

@@ -3,13 +3,15 @@ package io.kvorum.engine.call;
 import io.kvorum.api.CallMemory;
 import io.kvorum.api.CancelActions;
 import io.kvorum.api.RequestContext;
+import io.kvorum.engine.auth.KnownCaller;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** The context of a call that the member can cancel too. Everything else is that of the wrapped context. */
-public abstract class ForwardingContext implements RequestContext {
+public abstract class ForwardingContext implements RequestContext, KnownCaller.Carrier {
     protected final RequestContext wrapped;
     protected final CancelActions cancellation;
 
@@ -23,6 +25,11 @@ public abstract class ForwardingContext implements RequestContext {
         if (cancellation.cancel()) {
             cancellation.run();
         }
+    }
+
+    @Override
+    public @Nullable KnownCaller knownCaller() {
+        return KnownCaller.in(wrapped);
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.kvorum.engine.call;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
+import io.kvorum.api.rpc.Need;
 import io.kvorum.engine.auth.Callers;
 import io.kvorum.engine.read.ReadGate;
+import io.kvorum.state.access.Caller;
 
-/** While authentication is enabled, identifies the caller and checks the RPC's {@link io.kvorum.api.rpc.Need}. */
+/** While authentication is enabled, identifies the caller and checks the RPC's {@link Need}. */
 public record Identification(Callers callers, ReadGate gate) implements Filter {
     @Override
     public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
@@ -32,12 +34,18 @@ public record Identification(Callers callers, ReadGate gate) implements Filter {
     }
 
     private void check(Invocation<?, ?> call) {
-        call.caller = callers.identify(call.context());
-        switch (call.route.need) {
+        call.caller = require(callers, call.context(), call.route.need);
+    }
+
+    /** Identifies the caller, and throws a {@code KvorumException} if its credential is invalid or it lacks what is needed. */
+    public static Caller require(Callers callers, RequestContext context, Need need) {
+        Caller caller = callers.identify(context);
+        switch (need) {
             // Keys are checked where they are read or written.
             case NOTHING, KEYS -> {}
-            case IDENTITY -> callers.rightsOf(call.caller).requireIdentity();
-            case ROOT -> callers.rightsOf(call.caller).requireRoot();
+            case IDENTITY -> callers.rightsOf(caller).requireIdentity();
+            case ROOT -> callers.rightsOf(caller).requireRoot();
         }
+        return caller;
     }
 }

@@ -24,29 +24,34 @@ final class HostedRpc<S, Q extends Message, A> {
     private final Rpc<S, Q, A> declared;
     private final S service;
     private final ServiceLane lane;
+    private final CallerAccess access;
+    private final Need need;
     private final PendingRequests pending;
     private final boolean handlesRequestIds;
 
-    HostedRpc(Rpc<S, Q, A> declared, Service service, ServiceLane lane, long pendingBytesMax) {
+    HostedRpc(Rpc<S, Q, A> declared, Service service, ServiceLane lane, CallerAccess access, long pendingBytesMax) {
         this.declared = declared;
         this.service = declared.service().cast(service);
         this.lane = lane;
+        this.access = access;
+        // The server cannot know the keys, and the service may act before its inner calls are checked.
+        this.need = declared.need() == Need.KEYS ? Need.IDENTITY : declared.need();
         this.pending = new PendingRequests(lane, declared.method().getName(), pendingBytesMax);
         this.handlesRequestIds = service.handlesRequestIds();
     }
 
     void addTo(Routes routes) {
-        // The server cannot know the keys, and the service may act before its inner calls are checked.
-        routes.add(declared, this::handle).needs(declared.need() == Need.KEYS ? Need.IDENTITY : declared.need());
+        routes.add(declared, this::handle).needs(need);
     }
 
     private void handle(Invocation<Q, A> call) {
+        RequestContext context = access.contextOf(call);
         if (declared.call() instanceof Rpc.Unary<S, Q, A> unary) {
-            unary(unary, call.context(), call.request(), call.reply());
+            unary(unary, context, call.request(), call.reply());
         } else if (declared.call() instanceof Rpc.ServerStream<S, Q, A> stream) {
-            serverStream(stream, call.context(), call.request(), call.sink());
+            serverStream(stream, context, call.request(), call.sink());
         } else {
-            call.requests().begin(bothWays(call.context(), call.sink()));
+            call.requests().begin(bothWays(context, call.sink()));
         }
     }
 
@@ -152,15 +157,19 @@ final class HostedRpc<S, Q extends Message, A> {
     /** A failure ends the stream on the lane while the service may respond from another thread. */
     private final class CheckedSink extends EndableStream<A> {
         final ServiceCall call;
+        private final CallerAccess.Permit permit;
 
         CheckedSink(RequestContext context, Sink<A> client) {
             super(context, client, error -> {});
             this.call = ServiceCall.of(ServiceCall.Kind.STREAM, context, lane, this::fail);
+            this.permit = access.new Permit(context, need, call::fail);
+            permit.hold();
+            call.onCancel(permit::release);
         }
 
         @Override
         public synchronized boolean offer(A element) {
-            return !hasEnded() && isValid(element, call::fail) && super.offer(element);
+            return !hasEnded() && permit.holds() && isValid(element, call::fail) && super.offer(element);
         }
 
         @Override
@@ -178,7 +187,14 @@ final class HostedRpc<S, Q extends Message, A> {
         }
 
         @Override
+        public void complete() {
+            permit.release();
+            super.complete();
+        }
+
+        @Override
         public void fail(KvorumException failure) {
+            permit.release();
             super.fail(checked(failure));
         }
     }

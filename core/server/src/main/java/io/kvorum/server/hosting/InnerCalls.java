@@ -2,17 +2,37 @@ package io.kvorum.server.hosting;
 
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
+import io.kvorum.api.Sink;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.engine.auth.KnownCaller;
+import io.kvorum.engine.call.EndableStream;
 import io.kvorum.engine.call.Filter;
 import io.kvorum.engine.call.HeldStream;
 import io.kvorum.engine.call.Invocation;
 import io.kvorum.engine.call.Route;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The first filter of the calls that a service makes. Their responses come on its lane, and never on the thread that applies the log. */
-record InnerCalls(ServiceLane lane) implements Filter {
+final class InnerCalls implements Filter {
+    private static final Logger LOG = LoggerFactory.getLogger(InnerCalls.class);
+
+    private final ServiceLane lane;
+    private final KnownCaller own;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    /** @param own the identity of the service's background work */
+    InnerCalls(ServiceLane lane, KnownCaller own) {
+        this.lane = lane;
+        this.own = own;
+    }
+
     @Override
     public <Q extends MessageLite, A> void apply(Invocation<Q, A> call) {
         ServiceCall outer =
-                call.context() instanceof ServiceCall own ? own : ServiceCall.background(call.context(), lane);
+                call.context() instanceof ServiceCall current ? current : ServiceCall.background(call.context(), lane);
         ServiceCall inner = outer.inner();
         if (call.kind() == Route.Kind.UNARY) {
             Reply<A> reply = call.reply();
@@ -20,14 +40,32 @@ record InnerCalls(ServiceLane lane) implements Filter {
                     inner,
                     Reply.of(
                             response -> inner.finish(() -> reply.complete(response)),
-                            error -> inner.finish(() -> reply.fail(error))));
+                            error -> inner.finish(() -> {
+                                warnIfOwnUserIsDenied(inner, error);
+                                reply.fail(error);
+                            })));
             return;
         }
         if (call.kind() == Route.Kind.BIDIRECTIONAL) {
             HeldStream<Q> requests = call.requests();
             requests.signalOn(inner::execute);
-            requests.onClose(inner.onCancel(requests::close)::remove);
+            requests.onClose(inner::unlink);
+            inner.onCancel(requests::close);
+            call.proceed(inner, new LaneSink<>(call.sink(), outer::execute));
+            return;
         }
-        call.proceed(inner, new LaneSink<>(call.sink(), outer::execute));
+        Sink<A> sink = new LaneSink<>(call.sink(), outer::execute);
+        call.proceed(inner, new EndableStream<>(inner, sink, error -> inner.unlink()));
+    }
+
+    private void warnIfOwnUserIsDenied(ServiceCall call, KvorumException error) {
+        if (error.is(ErrorCode.PERMISSION_DENIED)
+                && own.equals(call.knownCaller())
+                && warned.compareAndSet(false, true)) {
+            LOG.warn(
+                    "the service \"{}\" lacks a permission for its background work; add the user {} with --no-password, and grant it a role",
+                    lane.name,
+                    own.user());
+        }
     }
 }

@@ -1,7 +1,7 @@
 package io.kvorum.server.hosting;
 
 import io.kvorum.api.rpc.Rpc;
-import io.kvorum.api.rpc.Services;
+import io.kvorum.engine.Engine;
 import io.kvorum.engine.call.Calls;
 import io.kvorum.engine.call.Routes;
 import io.kvorum.server.config.Configuration;
@@ -12,17 +12,13 @@ import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.service.Service;
-import io.kvorum.spi.service.ServiceContext;
 import io.kvorum.spi.service.ServiceFactory;
 import io.kvorum.spi.service.ServiceRpcs;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /** Creates the selected services, and adds their RPCs to the member's. */
 public final class PluginServices {
-    private record Context(NodeRuntime runtime, Services services, Executor executor) implements ServiceContext {}
-
     private PluginServices() {}
 
     /**
@@ -32,26 +28,35 @@ public final class PluginServices {
      * @throws ComponentException if a service cannot be created, or its RPCs are invalid
      */
     public static Calls addTo(
-            Calls builtIn, Configuration configuration, NodeRuntime runtime, OpenResources resources) {
+            Engine engine, Calls builtIn, Configuration configuration, NodeRuntime runtime, OpenResources resources) {
         List<Rpc<?, ?, ?>> served = new ArrayList<>(builtIn.services().build().rpcs());
         Routes routes = new Routes();
+        List<HostContext> contexts = new ArrayList<>();
         for (Part part : configuration.parts().of(Port.SERVICE)) {
-            ServiceLane lane = new ServiceLane(part.name(), runtime, part::run);
-            Context context = new Context(
-                    runtime,
-                    builtIn.behind(new InnerCalls(lane)).services().build(),
-                    task -> lane.execute(task, lane::logUnseen));
+            HostContext context =
+                    new HostContext(new ServiceLane(part.name(), runtime, part::run), runtime, engine, builtIn);
+            contexts.add(context);
             Service service = resources.opened(
                     "service " + part.name(),
                     part.call(() -> ((ServiceFactory) part.factory()).create(configuration.of(part), context)));
-            resources.<AutoCloseable>opened("thread of service " + part.name(), lane::warnIfBlocked);
+            resources.opened("context of service " + part.name(), context);
+            CallerAccess access = new CallerAccess(engine.callers());
+            context.repeat(CallerAccess.REVIEW_INTERVAL, access::review);
             for (Rpc<?, ?, ?> rpc : rpcsOf(part, service, served)) {
                 served.add(rpc);
-                new HostedRpc<>(rpc, service, lane, configuration.get(PartSettings.SERVICE_PENDING_BYTES))
+                new HostedRpc<>(
+                                rpc,
+                                service,
+                                context.lane,
+                                access,
+                                configuration.get(PartSettings.SERVICE_PENDING_BYTES))
                         .addTo(routes);
             }
         }
-        return builtIn.with(routes);
+        Calls all = builtIn.with(routes);
+        contexts.forEach(context -> context.publish(all));
+        contexts.forEach(HostContext::start);
+        return all;
     }
 
     private static List<Rpc<?, ?, ?>> rpcsOf(Part part, Service service, List<Rpc<?, ?, ?>> served) {

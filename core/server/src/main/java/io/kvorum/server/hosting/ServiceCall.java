@@ -21,6 +21,7 @@ final class ServiceCall extends ForwardingContext {
     private final Consumer<KvorumException> onFailure;
     private final Kind kind;
     private final CallMemory memory;
+    private volatile Registration link = () -> {};
 
     /** @param onFailure ends the call with an error; on the lane */
     private ServiceCall(
@@ -48,19 +49,29 @@ final class ServiceCall extends ForwardingContext {
         return of(Kind.UNARY, context, lane, lane::logUnseen);
     }
 
-    /** The context of one inner call. */
+    /**
+     * The context of one inner call. It has cancel actions of its own, so that those of finished calls do not pile up in a long stream.
+     */
     ServiceCall inner() {
-        return new ServiceCall(
+        ServiceCall inner = new ServiceCall(
                 wrapped,
                 lane,
-                cancellation,
-                onFailure,
+                new CancelActions(),
+                this::fail,
                 Kind.INNER,
                 kind == Kind.STREAM ? new BorrowedMemory(memory) : memory);
+        inner.link = cancellation.add(inner::cancel);
+        return inner;
+    }
+
+    /** The inner call has ended, so it need not be cancelled with its outer call. */
+    void unlink() {
+        link.remove();
     }
 
     /** Passes the result of an inner call to the service. */
     void finish(Runnable delivery) {
+        unlink();
         execute(() -> {
             if (memory instanceof BorrowedMemory borrowed) {
                 borrowed.giveAll();

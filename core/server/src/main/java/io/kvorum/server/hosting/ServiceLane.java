@@ -67,19 +67,24 @@ final class ServiceLane {
                 return;
             }
             taskStart.set(clock.nanoseconds());
-            try {
-                asPlugin.accept(task.work());
-            } catch (KvorumException error) {
-                task.onFailure().accept(error);
-            } catch (OutOfMemoryError fatal) {
-                throw fatal;
-            } catch (Throwable failure) {
-                task.onFailure().accept(failed(failure));
-            }
+            run(task.work(), task.onFailure());
             warnIfBlocked();
             taskStart.set(NO_TASK);
         }
         signal.raise();
+    }
+
+    /** Runs a task at once. On the lane. */
+    void run(Runnable work, Consumer<KvorumException> onFailure) {
+        try {
+            asPlugin.accept(work);
+        } catch (KvorumException error) {
+            onFailure.accept(error);
+        } catch (OutOfMemoryError fatal) {
+            throw fatal;
+        } catch (Throwable failure) {
+            onFailure.accept(failed(failure));
+        }
     }
 
     /** Logs each long task once: when a call or the shutdown must wait for it, or else when it has ended. */

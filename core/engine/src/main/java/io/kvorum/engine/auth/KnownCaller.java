@@ -1,0 +1,85 @@
+package io.kvorum.engine.auth;
+
+import com.google.protobuf.ByteString;
+import io.kvorum.api.RequestContext;
+import io.kvorum.api.authpb.User;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.state.access.AuthView;
+import io.kvorum.state.access.Caller;
+
+/**
+ * An identity that this member vouches for instead of a credential: the caller of a plug-in's service, or the service itself. It travels
+ * only in a {@link Carrier}, which no transport creates.
+ */
+public final class KnownCaller {
+    /** The prefix of the local users that services act as. No credential identifies one of them. */
+    private static final String SERVICE_PREFIX = "kvorum-service/";
+
+    /** A context that may carry a known caller. */
+    public interface Carrier {
+        /** Null if the context's credential identifies the caller. */
+        KnownCaller knownCaller();
+    }
+
+    private final Caller caller;
+
+    /** Null unless a local user has logged in. */
+    private final ByteString passwordHash;
+
+    /** Wall-clock time. */
+    final long expiresMilliseconds;
+
+    private KnownCaller(Caller caller, ByteString passwordHash, long expiresMilliseconds) {
+        this.caller = caller;
+        this.passwordHash = passwordHash;
+        this.expiresMilliseconds = expiresMilliseconds;
+    }
+
+    /** The identity for a service's own work. Its commands are those of any local user, so every release can apply them. */
+    public static KnownCaller ofService(String service) {
+        return new KnownCaller(new Caller(SERVICE_PREFIX + service, 0), null, Long.MAX_VALUE);
+    }
+
+    /**
+     * Keeps a caller that has just been identified beyond the expiry of its token, as a watch does. Null if its credential must be checked
+     * each time: a local user's certificate does not expire during a call, and an outdated signed token must not become current.
+     */
+    public static KnownCaller keep(Callers callers, RequestContext context, Caller caller) {
+        KnownCaller known = in(context);
+        if (known != null) {
+            return known;
+        }
+        if (caller.isOutside()) {
+            return new KnownCaller(caller, null, callers.outsideExpiry(context));
+        }
+        AuthView view = callers.view();
+        User user = view.users().get(caller.user());
+        return user == null || context.token().isEmpty() || caller.authRevision() != view.revision()
+                ? null
+                : new KnownCaller(caller, user.getPassword(), Long.MAX_VALUE);
+    }
+
+    /** Null if the context carries none. */
+    public static KnownCaller in(RequestContext context) {
+        return context instanceof Carrier carrier ? carrier.knownCaller() : null;
+    }
+
+    static boolean isService(String user) {
+        return user.startsWith(SERVICE_PREFIX);
+    }
+
+    public String user() {
+        return caller.user();
+    }
+
+    /** @throws io.kvorum.api.error.KvorumException if the identity has expired, the user was deleted, or its password was changed */
+    Caller at(AuthView view, long nowMilliseconds) {
+        User user = passwordHash == null ? null : view.users().get(caller.user());
+        boolean revoked =
+                passwordHash != null && (user == null || !user.getPassword().equals(passwordHash));
+        if (revoked || expiresMilliseconds <= nowMilliseconds) {
+            throw ErrorCode.INVALID_AUTH_TOKEN.exception();
+        }
+        return new Caller(caller.user(), view.revision(), caller.outsideRoles());
+    }
+}

@@ -1,0 +1,122 @@
+package io.kvorum.server.hosting;
+
+import io.kvorum.api.RequestContext;
+import io.kvorum.api.rpc.Services;
+import io.kvorum.engine.Engine;
+import io.kvorum.engine.auth.KnownCaller;
+import io.kvorum.engine.call.Calls;
+import io.kvorum.engine.call.KnownContext;
+import io.kvorum.spi.runtime.Cancellable;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.service.ServiceContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The context of one service. Its timers and notices run only between {@link #start} and {@link #close}. */
+final class HostContext implements ServiceContext, AutoCloseable {
+    final ServiceLane lane;
+    private final NodeRuntime runtime;
+    private final Engine engine;
+    private final InnerCalls innerCalls;
+    private final Services services;
+    private final RequestContext ownContext;
+    private volatile Optional<Services> allServices = Optional.empty();
+    private volatile boolean closed;
+
+    /** The timers and notices that were due before the start; null afterwards. Confined to the lane. */
+    private @Nullable List<Runnable> early = new ArrayList<>();
+
+    /** @param builtIn the member's own RPCs, behind its interceptors */
+    HostContext(ServiceLane lane, NodeRuntime runtime, Engine engine, Calls builtIn) {
+        KnownCaller own = KnownCaller.ofService(lane.name);
+        this.lane = lane;
+        this.runtime = runtime;
+        this.engine = engine;
+        this.innerCalls = new InnerCalls(lane, own);
+        this.services = builtIn.behind(innerCalls).services().build().withFallback(() -> allServices);
+        // The token proves nothing. It is there for services that tell their callers apart by their tokens.
+        this.ownContext = new KnownContext(
+                RequestContext.background(RequestContext.NO_DEADLINE, Optional.of(own.user()), Runnable::run), own);
+    }
+
+    /** @param all includes the RPCs of all plug-ins */
+    void publish(Calls all) {
+        allServices = Optional.of(all.behind(innerCalls).services().build());
+    }
+
+    /** After all services have been published. */
+    void start() {
+        executor().execute(() -> {
+            List<Runnable> due = early == null ? List.of() : early;
+            early = null;
+            // Each on its own, so that an exception does not drop the others.
+            due.forEach(task -> lane.run(() -> whileOpen(task), lane::logUnseen));
+        });
+    }
+
+    private void whileOpen(Runnable task) {
+        if (early != null) {
+            early.add(task);
+        } else if (!closed) {
+            task.run();
+        }
+    }
+
+    @Override
+    public NodeRuntime runtime() {
+        return runtime;
+    }
+
+    @Override
+    public Services services() {
+        return services;
+    }
+
+    @Override
+    public Executor executor() {
+        return task -> lane.execute(task, lane::logUnseen);
+    }
+
+    @Override
+    public Cancellable schedule(Duration delay, Runnable task) {
+        AtomicBoolean cancelled = new AtomicBoolean();
+        Cancellable timer = ServiceContext.super.schedule(
+                delay,
+                () -> whileOpen(() -> {
+                    if (!cancelled.get()) {
+                        task.run();
+                    }
+                }));
+        return () -> {
+            cancelled.set(true);
+            timer.cancel();
+        };
+    }
+
+    @Override
+    public void onLeadership(Consumer<Boolean> listener) {
+        engine.leadership().listen(leading -> executor().execute(() -> whileOpen(() -> listener.accept(leading))));
+    }
+
+    @Override
+    public String userOf(RequestContext call) {
+        return engine.userOf(call);
+    }
+
+    @Override
+    public RequestContext ownContext() {
+        return ownContext;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        lane.warnIfBlocked();
+    }
+}

@@ -73,7 +73,7 @@ record ServiceWiring(
     }
 
     private MemberCondition condition() {
-        return new MemberCondition(core.self, cluster(), core.leader);
+        return new MemberCondition(core.self, cluster(), core.leader, core.progress);
     }
 
     Identification identification() {

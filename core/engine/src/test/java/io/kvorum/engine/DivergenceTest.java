@@ -14,6 +14,7 @@ import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.SnapshotRequest;
 import io.kvorum.api.etcdserverpb.SnapshotResponse;
 import io.kvorum.api.etcdserverpb.StatusRequest;
@@ -23,7 +24,6 @@ import io.kvorum.api.v2.KeyAnswer;
 import io.kvorum.api.v2.KeysV2;
 import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.KeyWriteRequest;
-import io.kvorum.engine.health.Monitoring;
 import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +71,20 @@ class DivergenceTest {
     }
 
     @Test
+    void itServesNoData() {
+        skipPut(3);
+        EngineWorld.Node node = world.node(3);
+
+        List<ThrowingCallable> calls = List.of(
+                () -> keys(3).exists("key"),
+                () -> keys(3).range(KeyCalls.reading("key").setSerializable(true)),
+                () -> keys(3).put("key", ""),
+                () -> world.call(node.service(Lease.class)::leases, LeaseLeasesRequest.getDefaultInstance()),
+                () -> world.call(node.service(KeysV2.class)::read, new KeysV2.Read("/", false, false)));
+        assertThat(calls).allSatisfy(call -> assertThatThrownBy(call).hasMessage(ErrorCode.CORRUPT.text()));
+    }
+
+    @Test
     void itsStreamsAndTransfersEnd() {
         StreamAnswers<WatchAnswer> watch = new StreamAnswers<>();
         world.node(3).service(Watch.class).open(EngineWorld.CALLER, watch);
@@ -95,6 +110,7 @@ class DivergenceTest {
         skip(2, () -> write(field));
 
         assertThat(errors(2)).singleElement().asString().contains("it has " + field + "=");
+        assertThat(world.node(1).engine().successors()).containsExactly(new MemberId(3), new MemberId(2));
     }
 
     /** As with a storage that commits a batch in pieces: it has the rows of an entry, but not the entry's index. */
@@ -242,8 +258,7 @@ class DivergenceTest {
     }
 
     private ClusterHealthResponse health() {
-        return world.call(
-                world.node(1).service(Monitoring.class)::clusterHealth, ClusterHealthRequest.getDefaultInstance());
+        return world.call(world.node(1).engine().services()::call, ClusterHealthRequest.getDefaultInstance());
     }
 
     /** Starts a download whose client reads nothing. */

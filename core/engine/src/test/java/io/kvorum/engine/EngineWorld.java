@@ -145,7 +145,7 @@ final class EngineWorld {
         return start(new MemberId(id), settings, new SimulatedStorageFactory(disk), further);
     }
 
-    private Node start(
+    Node start(
             MemberId id, UnaryOperator<EngineConfig> settings, StorageFactory factory, List<ReplicatedPart> further) {
         SimulatedRuntime runtime = new SimulatedRuntime(simulation, "n" + id, Path.of("n" + id));
         runtime.onHalt(halt -> {});

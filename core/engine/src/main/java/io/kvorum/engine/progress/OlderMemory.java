@@ -45,7 +45,7 @@ final class OlderMemory {
     }
 
     /**
-     * The monitor's lane.
+     * One thread at a time.
      *
      * @param needed whether there is an older member
      * @param due whether the index should be measured again

@@ -1,5 +1,6 @@
 package io.kvorum.engine.progress;
 
+import io.kvorum.state.part.ReplicatedPart;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmType;
@@ -53,6 +54,8 @@ public final class StateMemory implements Component {
     private volatile Limit limit;
     private volatile long indexBytes;
     private volatile long userBytes;
+    private volatile long keptDeletionBytes;
+    private volatile long uncountedRowBytes;
     private @Nullable AuthView users;
     private @Nullable AuthState usersV2;
     private boolean warned;
@@ -77,7 +80,13 @@ public final class StateMemory implements Component {
                 + older.extraBytes()
                 + userBytes
                 + state.leases().heapBytes()
-                + state.storage().heapBytes();
+                + storageBytes();
+    }
+
+    /** Rows that the operator cannot remove must not keep the state full, so they count only in part. */
+    private long storageBytes() {
+        long bytes = state.storage().heapBytes();
+        return bytes - Math.min(bytes, uncountedRowBytes);
     }
 
     public Limit limit() {
@@ -126,6 +135,9 @@ public final class StateMemory implements Component {
         return "keys, leases and users have reached the memory limit of member " + limit.member()
                 + " (--state-memory-bytes, " + limit.bytes()
                 + " bytes); compact the history, delete keys and compact again, or restart that member with a larger heap"
+                + (state.keys().finishedCompactRevision() < state.keys().compactRevision()
+                        ? "; a compaction is still running, and may free enough memory"
+                        : "")
                 + olderPeers
                         .smallest()
                         .map(peer -> "; the state counts as larger until member " + peer.member() + " is upgraded")
@@ -164,6 +176,10 @@ public final class StateMemory implements Component {
     @Override
     public void onCompacted() {
         outdated.set(true);
+        if (isFull()) {
+            // The client that has compacted is about to write.
+            measureKeys();
+        }
     }
 
     @Override
@@ -184,17 +200,26 @@ public final class StateMemory implements Component {
         limit = lowest;
         // Writes may have been rejected because of an estimate that the measurement below corrects.
         logTransition();
-        long grown = growth.get();
-        boolean due = outdated.getAndSet(false) || grown > lowest.bytes() / MEASUREMENTS || (grown > 0 && isFull());
-        if (due) {
-            long measured = state.keys().memory().measure(lowest.bytes());
-            growth.addAndGet(-grown);
-            indexBytes = measured;
-        }
         olderPeers.update(state.cluster().view().members(), peers);
-        older.update(olderPeers.smallest().isPresent(), due);
+        measureKeys();
         measureUsers();
         logTransition();
+    }
+
+    private synchronized void measureKeys() {
+        long limitBytes = limit.bytes();
+        long grown = growth.get();
+        boolean due = outdated.getAndSet(false) || grown > limitBytes / MEASUREMENTS || (grown > 0 && isFull());
+        if (due) {
+            IndexMemory index = state.keys().memory();
+            long measured = index.measure(limitBytes);
+            growth.addAndGet(-grown);
+            indexBytes = measured;
+            keptDeletionBytes = state.storage().heapBytes() == 0 ? 0 : index.keptRowBytes();
+        }
+        long keptByParts = state.parts().stream().mapToLong(ReplicatedPart::keptRowBytes).sum();
+        uncountedRowBytes = keptDeletionBytes / 2 + Math.max(0, keptByParts - limitBytes / 2);
+        older.update(olderPeers.smallest().isPresent(), due);
     }
 
     private void logTransition() {

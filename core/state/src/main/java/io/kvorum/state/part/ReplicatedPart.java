@@ -42,6 +42,11 @@ public interface ReplicatedPart {
     /** Begins to take other rows over: those of the storage at a start, or those of another member's snapshot. Any thread. */
     Replacement beginReplacement();
 
+    /** What the rows that no client can delete take in an in-memory storage, in bytes. Any thread. */
+    default long keptRowBytes() {
+        return 0;
+    }
+
     /** Adds all rows that changed and were not written by a {@link Handler}. */
     default void drainInto(WriteBatch batch) {}
 

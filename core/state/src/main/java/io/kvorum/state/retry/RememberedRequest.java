@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
  */
 record RememberedRequest(long number, long wallMilliseconds, RequestKey key, Bytes outcome) {
     private static final byte FORMAT = 1;
-    private static final int HEAD_BYTES = 1 + Long.BYTES + RequestKey.BYTES;
+    static final int HEAD_BYTES = 1 + Long.BYTES + RequestKey.BYTES;
 
     static RememberedRequest read(Bytes rowKey, Bytes value) {
         if (value.length() < HEAD_BYTES || value.get(0) != FORMAT) {

@@ -1,5 +1,6 @@
 package io.kvorum.state.retry;
 
+import io.kvorum.state.mvcc.index.IndexMemory;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.answer.Header;
 import io.kvorum.api.error.KvorumException;
@@ -48,6 +49,7 @@ public final class RetryWindow implements ReplicatedPart {
     private final Map<RequestKey, RememberedRequest> byKey = new HashMap<>();
     private long bytes;
     private volatile int size;
+    private volatile long keptRowBytes;
 
     /** @param header of this member, revision not set */
     public RetryWindow(Metrics metrics, TxnExecutor transactions, Supplier<Header> header) {
@@ -102,7 +104,7 @@ public final class RetryWindow implements ReplicatedPart {
         requests.add(request);
         byKey.put(request.key(), request);
         bytes += request.outcome().length();
-        size = requests.size();
+        publishSize();
     }
 
     private void forget(Turn turn) {
@@ -115,7 +117,17 @@ public final class RetryWindow implements ReplicatedPart {
             bytes -= forgotten.outcome().length();
             turn.batch().delete(KEYSPACE, forgotten.rowKey());
         }
+        publishSize();
+    }
+
+    private void publishSize() {
         size = requests.size();
+        keptRowBytes = bytes + size * (IndexMemory.ROW_BYTES + RememberedRequest.HEAD_BYTES);
+    }
+
+    @Override
+    public long keptRowBytes() {
+        return keptRowBytes;
     }
 
     @Override
@@ -143,7 +155,7 @@ public final class RetryWindow implements ReplicatedPart {
                 requests.clear();
                 byKey.clear();
                 bytes = 0;
-                size = 0;
+                publishSize();
                 stored.forEach(RetryWindow.this::add);
             }
         };

@@ -15,6 +15,9 @@ public record IndexMemory(KeyIndex index, long compacted) {
     /** About the most that a deletion adds: see {@link DeletedPut}. */
     public static final long DELETION_BYTES = 8;
 
+    /** About what an in-memory storage needs for a row, besides its content. */
+    public static final long ROW_BYTES = 150;
+
     private static final long NODE_BYTES = 32;
 
     /** Unpacking enlarges a branch by at most this factor. */
@@ -28,6 +31,16 @@ public record IndexMemory(KeyIndex index, long compacted) {
     public long measure(long limit) {
         long bytes = measure(index.root(), false);
         return bytes < limit / UNPACKING_FACTOR ? bytes : measure(index.root(), true);
+    }
+
+    /** What the deletions that the last compaction has kept take as rows of an in-memory storage. Visits the whole index. */
+    public long keptRowBytes() {
+        long[] bytes = {0};
+        index.ascend(new byte[0], null, (leaf, order, from, to) -> {
+            bytes[0] += leaf.deletedUpTo(compacted) * (ROW_BYTES + leaf.keyBytes() / order.length);
+            return true;
+        });
+        return bytes[0];
     }
 
     long measure(IndexNode node, boolean asUnpacked) {

@@ -54,6 +54,14 @@ final class LauncherTest {
     }
 
     @Test
+    void theYoungGenerationDoesNotCrowdOutTheOldOneInASmallHeap() throws Exception {
+        String fixedSize = "-XX:MaxNewSize=" + (48 << 20);
+
+        assertThat(launch(0, "-Xmx256m")).contains(fixedSize);
+        assertThat(launch(0, "-Xmx64m")).doesNotContain(fixedSize);
+    }
+
+    @Test
     void theVariableCanChooseAnotherCollector() throws Exception {
         assertThat(launch(0, "-XX:-UseSerialGC -XX:+UseG1GC")).contains("-XX:+UseG1GC", "-XX:-UseSerialGC");
     }

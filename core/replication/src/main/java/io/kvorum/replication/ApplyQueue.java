@@ -47,6 +47,7 @@ public final class ApplyQueue {
     private final NodeRuntime runtime;
     private final ReplicatedStateMachine machine;
     private final long durableAfterEntries;
+    private final long waitingBytesMax;
     private final Signal signal;
     private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
     // Guarded by this
@@ -74,6 +75,8 @@ public final class ApplyQueue {
         this.machine = machine;
         this.applied = applied.index();
         this.durableAfterEntries = durableAfterEntries;
+        this.waitingBytesMax =
+                Math.min(WAITING_BYTES_MAX, runtime.clientMemory().bytesMax() / 6);
         this.signal = machine.lane().signal(this::work);
     }
 
@@ -96,13 +99,13 @@ public final class ApplyQueue {
     }
 
     public synchronized boolean hasRoom() {
-        boolean full = waitingBytes >= WAITING_BYTES_MAX;
+        boolean full = waitingBytes >= waitingBytesMax;
         roomWanted |= full;
         return !full;
     }
 
     public synchronized void awaitRoom() throws InterruptedException {
-        while (waitingBytes >= WAITING_BYTES_MAX && !stopped) {
+        while (waitingBytes >= waitingBytesMax && !stopped) {
             wait();
         }
     }

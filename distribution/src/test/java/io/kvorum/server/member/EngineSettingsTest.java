@@ -20,4 +20,13 @@ final class EngineSettingsTest {
                         .passwordCost())
                 .isEqualTo(counts);
     }
+
+    @ParameterizedTest
+    @CsvSource({"mapdb, --name=a, 8", "memory, --name=a, 2", "memory, --row-cache-bytes=16m, 16"})
+    void theRowCacheOfAnInMemoryStorageIsSmallerByDefault(String storage, String flag, long mebibytes) {
+        assertThat(EngineSettings.of(Settings.of("--memory-budget-bytes=64m", "--storage=" + storage, flag), IDENTITY)
+                        .limits()
+                        .rowCacheBytes())
+                .isEqualTo(mebibytes << 20);
+    }
 }

@@ -47,7 +47,7 @@ public final class OutsideUsers implements Component {
         this.chain = new AuthenticatorChain(authenticators, runtime);
         this.clock = runtime.clock();
         this.users = Caffeine.newBuilder()
-                .maximumWeight(USERS_BYTES_MAX)
+                .maximumWeight(Math.min(USERS_BYTES_MAX, runtime.clientMemory().bytesMax() / 6))
                 .weigher((Credential credential, Verified verified) ->
                         bytes(credential) + ROLE_BYTES * verified.user().roles().size())
                 .expireAfter(Expiry.writing((Credential credential, Verified verified) -> Duration.ofMillis(

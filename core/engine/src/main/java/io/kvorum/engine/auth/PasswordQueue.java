@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * passwords delays another user by one hash per flooding host or name. Equal jobs share one hash, and a job is skipped if all its calls
  * were cancelled. Thread-safe.
  *
- * <p>Bound: the waiting calls may take {@value #BYTES_MAX} bytes, which is about 30,000 logins, and those of one host half of that.
+ * <p>Bound: the waiting calls may take a third of the memory for clients, and at most {@value #BYTES_MAX} bytes, which is about
+ * 30,000 logins. Those of one host may take half of that.
  */
 final class PasswordQueue {
     private static final int BYTES_MAX = 32 << 20;
@@ -36,6 +37,7 @@ final class PasswordQueue {
     private final Map<String, Map<String, ArrayDeque<Job<?>>>> hosts = new LinkedHashMap<>();
 
     private final Map<String, Long> bytesOfHosts = new HashMap<>();
+    private final long bytesMax;
     private long bytes;
     private int calls;
 
@@ -44,6 +46,7 @@ final class PasswordQueue {
     private record Job<A>(Object identity, Supplier<A> work, List<Waiter<A>> waiters) {}
 
     PasswordQueue(NodeRuntime runtime) {
+        bytesMax = Math.min(BYTES_MAX, runtime.clientMemory().bytesMax() / 3);
         for (int i = 0; i < Math.max(1, runtime.parallelism() / 2); i++) {
             idleLanes.add(runtime.lane("password-" + i, 16));
         }
@@ -91,9 +94,9 @@ final class PasswordQueue {
     @SuppressWarnings("unchecked") // equal identities have the same type of result
     private synchronized <A> boolean enqueue(Job<A> created, Waiter<A> waiter, boolean quick) {
         // The last eighth is reserved for logins that need no hash, so that a flood cannot block them.
-        long limit = quick ? BYTES_MAX : BYTES_MAX / 8 * 7;
+        long limit = quick ? bytesMax : bytesMax / 8 * 7;
         long ofHost = quick ? 0 : bytesOfHosts.getOrDefault(waiter.host(), 0L);
-        if (bytes + waiter.bytes() > limit || ofHost + waiter.bytes() > BYTES_MAX / 2) {
+        if (bytes + waiter.bytes() > limit || ofHost + waiter.bytes() > bytesMax / 2) {
             return false;
         }
         count(waiter, 1);

@@ -1,6 +1,5 @@
 package io.kvorum.engine.progress;
 
-import io.kvorum.state.part.ReplicatedPart;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmType;
@@ -13,6 +12,7 @@ import io.kvorum.state.access.AuthView;
 import io.kvorum.state.mvcc.index.IndexMemory;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.RevisionChanges;
+import io.kvorum.state.part.ReplicatedPart;
 import io.kvorum.state.v2.auth.AuthState;
 import java.util.Collection;
 import java.util.List;
@@ -217,7 +217,8 @@ public final class StateMemory implements Component {
             indexBytes = measured;
             keptDeletionBytes = state.storage().heapBytes() == 0 ? 0 : index.keptRowBytes();
         }
-        long keptByParts = state.parts().stream().mapToLong(ReplicatedPart::keptRowBytes).sum();
+        long keptByParts =
+                state.parts().stream().mapToLong(ReplicatedPart::keptRowBytes).sum();
         uncountedRowBytes = keptDeletionBytes / 2 + Math.max(0, keptByParts - limitBytes / 2);
         older.update(olderPeers.smallest().isPresent(), due);
     }

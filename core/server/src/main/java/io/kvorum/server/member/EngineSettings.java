@@ -38,6 +38,13 @@ public final class EngineSettings {
     private EngineSettings() {}
 
     public static EngineConfig of(Configuration configuration, NodeIdentity identity) {
+        long heap = PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES));
+        long rowCache = configuration.get(PartSettings.ROW_CACHE_BYTES);
+        if (configuration.get(PartSettings.STORAGE).equals("memory")
+                && !configuration.isSet(PartSettings.ROW_CACHE_BYTES)) {
+            // Deleting all keys nearly doubles such a storage, and needs the room more than copies of its rows do.
+            rowCache = Math.min(rowCache, heap / 32);
+        }
         long quota = quotaBytes(configuration);
         long batch = configuration.get(TuningSettings.COMPACTION_BATCH_LIMIT);
         Duration pause = configuration.get(TuningSettings.COMPACTION_SLEEP_INTERVAL);
@@ -58,9 +65,9 @@ public final class EngineSettings {
                         configuration.get(MemberSettings.MAX_REQUEST_BYTES).intValue(),
                         configuration.get(MemberSettings.MAX_TXN_OPS).intValue(),
                         quota < 0 ? Limits.NO_QUOTA : quota,
-                        configuration.get(PartSettings.ROW_CACHE_BYTES),
+                        rowCache,
                         configuration.get(PartSettings.STATE_MEMORY_BYTES),
-                        PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES))),
+                        heap),
                 new CompactionPace(
                         batch == 0 ? COMPACTION_BATCH_DEFAULT : (int) batch,
                         pause.isZero() ? COMPACTION_PAUSE_DEFAULT : pause,

@@ -1,6 +1,5 @@
 package io.kvorum.state.retry;
 
-import io.kvorum.state.mvcc.index.IndexMemory;
 import com.google.protobuf.MessageLite;
 import io.kvorum.api.answer.Header;
 import io.kvorum.api.error.KvorumException;
@@ -8,6 +7,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.state.command.Command;
+import io.kvorum.state.mvcc.index.IndexMemory;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Outcome;
 import io.kvorum.state.part.Replacement;

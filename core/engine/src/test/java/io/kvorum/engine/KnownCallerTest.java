@@ -79,6 +79,20 @@ final class KnownCallerTest {
     }
 
     @Test
+    void svc11_anOutsideUserIsKeptWithItsRolesUntilItExpires() {
+        OutsideWorld outside = new OutsideWorld().withAuthenticators();
+        Callers known = outside.engines.node(1).engine().callers();
+        RequestContext alice = outside.alice();
+        outside.put(alice, "a");
+        RequestContext kept = new KnownContext(alice, KnownCaller.keep(known, alice, known.identify(alice)));
+
+        outside.put(kept, "a");
+        assertThatThrownBy(() -> outside.put(kept, "b")).hasMessage(ErrorCode.PERMISSION_DENIED.text());
+        outside.engines.run(OutsideWorld.LIFETIME);
+        assertThatThrownBy(() -> outside.put(kept, "a")).hasMessage(ErrorCode.INVALID_AUTH_TOKEN.text());
+    }
+
+    @Test
     void svc11_aCallerOfAnOlderRevisionIsNotKept() {
         world.enable();
         RequestContext root = world.as("root");

@@ -74,9 +74,11 @@ public final class KnownCaller {
 
     /** @throws io.kvorum.api.error.KvorumException if the identity has expired, the user was deleted, or its password was changed */
     Caller at(AuthView view, long nowMilliseconds) {
-        User user = passwordHash == null ? null : view.users().get(caller.user());
-        boolean revoked =
-                passwordHash != null && (user == null || !user.getPassword().equals(passwordHash));
+        User user = view.users().get(caller.user());
+        // As for a new call, an outside user is rejected if a local user has its full name.
+        boolean revoked = caller.isOutside()
+                ? user != null
+                : passwordHash != null && (user == null || !user.getPassword().equals(passwordHash));
         if (revoked || expiresMilliseconds <= nowMilliseconds) {
             throw ErrorCode.INVALID_AUTH_TOKEN.exception();
         }

@@ -93,9 +93,14 @@ final class WaitingCallsTest {
 
     @Test
     void svc11_aStreamOutlivesItsTokenButNotItsPermission() throws IOException {
+        Path audit = directory.resolve("audit");
         Path key = Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4));
         try (TrialMember member = TrialMember.start(
-                        plugins, "auth-token", "jwt,sign-method=HS256,ttl=2s,priv-key=" + key)
+                        plugins,
+                        "auth-token",
+                        "jwt,sign-method=HS256,ttl=2s,priv-key=" + key,
+                        "audit-log",
+                        audit.toString())
                 .withUsers()) {
             Writer writer = openAsAnn(member);
             Await.until(
@@ -113,6 +118,11 @@ final class WaitingCallsTest {
                     .build());
             assertFails(writer.write(), ErrorCode.PERMISSION_DENIED);
         }
+
+        assertThat(Files.readAllLines(audit))
+                .filteredOn(line -> line.matches(".*trial.Trial.Write.*\"user\":\"ann\",\"result\":\"OK\".*"))
+                .as("the requests before and after the expiry")
+                .hasSizeGreaterThanOrEqualTo(3);
     }
 
     @Test

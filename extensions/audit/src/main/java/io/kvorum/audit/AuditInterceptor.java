@@ -2,6 +2,7 @@ package io.kvorum.audit;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
+import io.kvorum.api.RequestContext;
 import io.kvorum.api.answer.TxnAnswer;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.v2.AuthAnswer;
@@ -18,17 +19,28 @@ import io.kvorum.spi.runtime.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
  * Writes a line when a modifying call or a login ends, and when the v2 API denies a permission. The stream of a plug-in's service
  * may modify something, so it gets a line too, and so does each request on it.
+ *
+ * @param streamUsers the users of the open streams that are audited, which may outlive their tokens
  */
-record AuditInterceptor(AuditLog log, Clock clock) implements Interceptor {
+record AuditInterceptor(AuditLog log, Clock clock, Map<RequestContext, String> streamUsers) implements Interceptor {
+    AuditInterceptor(AuditLog log, Clock clock) {
+        this(log, clock, new ConcurrentHashMap<>());
+    }
+
     @Override
     public void intercept(Call call) {
         if (!call.isReadOnly()) {
+            if (call.kind() == Call.Kind.STREAM && streamUsers.putIfAbsent(call.context(), call.user()) == null) {
+                call.onEnd(outcome -> streamUsers.remove(call.context()));
+            }
             call.onEnd(beginLine(call, call.request(Message.class).orElse(Empty.getDefaultInstance())));
         } else {
             checkedChange(call)
@@ -69,7 +81,8 @@ record AuditInterceptor(AuditLog log, Clock clock) implements Interceptor {
         line.close();
         // The user is looked up before the call, which may invalidate the token. The lookup is repeated after the call
         // if this member did not know the token yet.
-        String user = call.user();
+        String user =
+                call.kind() == Call.Kind.STREAM_REQUEST ? streamUsers.getOrDefault(call.context(), "") : call.user();
         return outcome -> {
             line.text("user", user.isEmpty() ? call.user() : user);
             writeResult(line, outcome);

@@ -12,6 +12,7 @@ import io.kvorum.state.cluster.ClusterView;
 import io.kvorum.state.etcdfile.Bucket;
 import io.kvorum.state.lease.LeaseRow;
 import io.kvorum.state.lease.LeaseTable;
+import io.kvorum.state.origin.Origin;
 import io.kvorum.state.schema.EngineRows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ public final class EtcdBuckets {
 
     private static Bucket removedMembers(ClusterView cluster) {
         FewRows rows = new FewRows();
-        cluster.removed().forEach(id -> rows.put(id.toString(), Bytes.utf8("removed")));
+        Origin.excludedFrom(cluster.removed()).forEach(id -> rows.put(id.toString(), Bytes.utf8("removed")));
         return rows.bucket("members_removed");
     }
 

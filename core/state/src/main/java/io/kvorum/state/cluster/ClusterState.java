@@ -123,6 +123,13 @@ public final class ClusterState {
         show(view.withMembers(after, membership.removed()));
     }
 
+    /** For a new cluster: deletes the stored IDs of removed members but these. Call it before {@link #applyMembership}. */
+    public void forgetRemovedExcept(List<MemberId> kept, WriteBatch batch) {
+        view.removed().stream()
+                .filter(id -> !kept.contains(id))
+                .forEach(id -> batch.delete(KEYSPACE, key(REMOVED, id.value())));
+    }
+
     /** A member tells its name and client URLs (R283); of an unknown member nothing is kept. Apply lane. */
     public void applyAttributes(Member attributes, WriteBatch batch) {
         List<Member> after = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.kvorum.server.wiring;
 
 import io.kvorum.engine.join.SecondClusterException;
 import io.kvorum.engine.lifecycle.Stop;
+import io.kvorum.engine.origin.OriginConflictException;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.directory.LocalDirectory;
@@ -66,7 +67,8 @@ record Halts(Configuration configuration, LocalDirectory directory) {
         } else {
             boolean needsNoStackTrace = cause instanceof DataLossException
                     || cause instanceof NewerDataException
-                    || cause instanceof SecondClusterException;
+                    || cause instanceof SecondClusterException
+                    || cause instanceof OriginConflictException;
             LogFields.at(LOG, Level.ERROR)
                     .setCause(needsNoStackTrace ? null : cause)
                     .addKeyValue("reason", stop.failure().getMessage())

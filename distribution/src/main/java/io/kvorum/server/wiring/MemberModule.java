@@ -7,6 +7,7 @@ import com.google.inject.Singleton;
 import com.google.inject.internal.ProviderMethodsModule;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.config.Checkpointing;
+import io.kvorum.engine.origin.OwnHistory;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.RequestSizes;
@@ -24,6 +25,7 @@ import io.kvorum.server.plugin.Part;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.consensus.Consensus;
+import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.NoPeers;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -34,6 +36,7 @@ import io.kvorum.state.deferred.DeferringStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What every member is made of: one method for each thing, whose arguments are what it needs. A thing is made when somebody asks
@@ -95,9 +98,15 @@ final class MemberModule extends AbstractModule {
 
     @Provides
     @Singleton
-    PeerTransport peers(NodeRuntime runtime, NodeIdentity identity) {
+    OwnHistory history(NodeRuntime runtime, Birth birth) {
+        return new OwnHistory(runtime, birth.identity().memberId(), birth.bootstrap());
+    }
+
+    @Provides
+    @Singleton
+    PeerTransport peers(NodeRuntime runtime, NodeIdentity identity, OwnHistory history) {
         return PeerParts.of(configuration)
-                .map(parts -> parts.create(runtime, identity))
+                .map(parts -> parts.create(runtime, identity, history))
                 .map(transport -> resources.opened("peer transport", transport))
                 .orElseGet(NoPeers::new);
     }
@@ -110,6 +119,7 @@ final class MemberModule extends AbstractModule {
             NodeIdentity identity,
             StorageBackend storage,
             PeerTransport peers,
+            OwnHistory history,
             DataDirectory directory) {
         long interval = configuration.get(PartSettings.INDEX_CHECKPOINT_BYTES);
         Optional<Checkpointing> checkpointing = interval > 0 && storage.limits().durable()
@@ -129,12 +139,14 @@ final class MemberModule extends AbstractModule {
                 List.of(),
                 checkpointing);
         engine.allowApplyingAhead(deferring);
-        DroppedMembers dropped = new DroppedMembers(identity.memberId(), id -> runtime.removeMetrics(id.toString()));
+        Consumer<Membership> listeners = new DroppedMembers(
+                        identity.memberId(), id -> runtime.removeMetrics(id.toString()))
+                .andThen(history::onMembership);
         // An algorithm that does not know the transport leaves it to the engine to tell it the members.
         engine.onMembership(
                 consensus.usesPeers()
-                        ? dropped
-                        : dropped.andThen(members -> peers.setPeers(consensus.toReach(members))));
+                        ? listeners
+                        : listeners.andThen(members -> peers.setPeers(consensus.toReach(members))));
         return engine;
     }
 
@@ -146,7 +158,11 @@ final class MemberModule extends AbstractModule {
 
     @Provides
     @Singleton
-    Consensus consensus(ConsensusParts parts, StorageBackend storage, PeerTransport peers) {
-        return parts.create(storage, peers);
+    Consensus consensus(ConsensusParts parts, StorageBackend storage, PeerTransport peers, OwnHistory history) {
+        Consensus consensus = parts.create(storage, peers);
+        if (!parts.allowsSecondLife()) {
+            history.detectRepeatedRestore(consensus);
+        }
+        return consensus;
     }
 }

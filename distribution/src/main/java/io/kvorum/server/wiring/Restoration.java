@@ -33,6 +33,7 @@ import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.volume.VolumeFullException;
+import io.kvorum.state.origin.RestoredOrigin;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.state.schema.MarkedStorage;
 import java.nio.file.Path;
@@ -90,14 +91,14 @@ public final class Restoration {
                     new BaseModule(configuration, resources),
                     MemberModule.byReflection(new MemberModule(configuration, resources)),
                     MemberModule.byReflection(new RestoringModule(state)));
-            Birth birth = injector.getInstance(Birth.class);
-            Membership founders = ((Bootstrap.New) birth.bootstrap()).membership();
+            Founder founder = injector.getInstance(Founder.class);
             StorageBackend storage = injector.getInstance(StorageBackend.class);
-            fill(storage, founders, member);
+            fill(storage, founder.members(), member);
             if (!keep) {
                 storage.close();
-                return birth.identity();
+                return founder.birth().identity();
             }
+            Birth birth = injector.getInstance(Birth.class);
             ConsensusStartup.run(injector);
             DataDirectory directory = injector.getInstance(DataDirectory.class);
             awaitLog(
@@ -185,6 +186,13 @@ public final class Restoration {
         }
     }
 
+    /** The new member, before its state has an origin. */
+    private record Founder(Birth birth) {
+        Membership members() {
+            return ((Bootstrap.New) birth.bootstrap()).membership();
+        }
+    }
+
     /** What a member has that lives for a moment, besides what every one has. */
     private static final class RestoringModule extends AbstractModule {
         private final FirstState state;
@@ -207,13 +215,23 @@ public final class Restoration {
 
         @Provides
         @Singleton
-        Birth birth(Configuration configuration, DataDirectory directory) {
+        Founder founder(Configuration configuration, DataDirectory directory) {
             Optional<KeptMember> kept = state.kept();
             if (kept.isPresent()) {
                 KeptMember same = kept.get();
-                return Birth.ofKept(configuration, directory, same.clusterId(), same.memberId(), same.members());
+                return new Founder(
+                        Birth.ofKept(configuration, directory, same.clusterId(), same.memberId(), same.members()));
             }
-            return Birth.ofRestored(configuration, directory, new SystemNameService());
+            return new Founder(Birth.ofRestored(configuration, directory, new SystemNameService()));
+        }
+
+        /** Requested once the storage is filled. Consensus must found the cluster with the membership that holds the origin. */
+        @Provides
+        @Singleton
+        Birth birth(Founder founder, StorageBackend storage) {
+            Membership founders = RestoredOrigin.record(storage, founder.members());
+            storage.flush().toCompletableFuture().join();
+            return new Birth(founder.birth().identity(), new Bootstrap.New(founders));
         }
     }
 

@@ -132,6 +132,24 @@ final class ArchiveCommandsTest {
     }
 
     @Test
+    void theSameStateHasTheSameOriginWhetherItComesFromTheArchiveOrASnapshot() throws IOException {
+        copyArchive();
+        succeed("restore archive --bump-revision=0 --snapshot-file=a.db");
+
+        succeed("restore archive --bump-revision=100 --data-dir=direct --wal=file");
+        CommandRun.utl(home, "snapshot restore a.db --data-dir=bumped --bump-revision=100 --mark-compacted");
+        CommandRun.utl(home, "snapshot restore a.db --data-dir=plain");
+
+        assertThat(originOf("direct")).isEqualTo(originOf("bumped")).isNotEqualTo(originOf("plain"));
+    }
+
+    private String originOf(String directory) {
+        CommandRun members = CommandRun.utl(home, "inspect " + directory + " members");
+        assertThat(members.out()).as(members.error()).contains("origin").doesNotContain("removed");
+        return members.out().substring(members.out().indexOf("origin"));
+    }
+
+    @Test
     void theDeletedKeyMayBeAPrefix() throws IOException {
         copyArchive();
         assertThat(succeed("restore archive --before-delete-of=/prod/ --prefix --snapshot-file=a.db"))

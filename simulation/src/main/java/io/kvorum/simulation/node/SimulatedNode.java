@@ -15,6 +15,8 @@ import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
 import io.kvorum.engine.export.ExportSettings;
+import io.kvorum.engine.origin.OriginGate;
+import io.kvorum.engine.origin.OwnHistory;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
@@ -418,11 +420,13 @@ public final class SimulatedNode {
         WalFactory walFactory = parts.wal().apply(disk);
         WalOpener wal = watch.watch(id, walFactory.create(Config.defaults(walFactory.configKeys()), walContext()));
         ConsensusFactory consensusFactory = consensusFactory();
-        PeerTransport peers = parts.peers()
+        PeerTransport transport = parts.peers()
                 .apply(new SimulatedPeerTransportFactory(network)
                         .create(
                                 Config.defaults(List.of()),
                                 new FixedPeerContext(runtime, id, CLUSTER_ID, consensusFactory.name(), peerUrls)));
+        OwnHistory history = new OwnHistory(runtime, id, bootstrap);
+        PeerTransport peers = new OriginGate(transport, history, runtime.clock(), Duration.ofSeconds(1));
         engine = new Engine(
                 engineConfig(),
                 runtime,
@@ -432,12 +436,16 @@ public final class SimulatedNode {
                 List.of(),
                 Optional.of(new Checkpointing(checkpoint, CheckpointFiles.inMemory(), CHECKPOINT_BYTES)));
         engine.allowApplyingAhead(deferring);
+        engine.onMembership(history::onMembership);
         consensus = watch.watch(
                 id,
                 consensusFactory.create(
                         consensusConfig(consensusFactory),
                         new NodeConsensusContext(
                                 bootstrap, replay -> log = new LimitedLog(wal.open(replay)), watch.watch(id, peers))));
+        if (!consensusFactory.allowsSecondLife()) {
+            history.detectRepeatedRestore(consensus);
+        }
         Map<String, Exporter> exporters = watch.exporters(new NodeExporterContext(runtime, CLUSTER_ID, id));
         if (!exporters.isEmpty()) {
             engine.export(new ExportSettings(exporters, EXPORT_HISTORY_BYTES, exportPositions), peers);

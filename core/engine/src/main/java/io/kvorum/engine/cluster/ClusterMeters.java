@@ -11,6 +11,7 @@ import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.ClusterView;
 import io.kvorum.state.mvcc.key.RevisionChanges;
+import io.kvorum.state.origin.Origin;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,7 @@ public final class ClusterMeters implements Component {
         }
         seen = view;
         view.members().forEach(member -> showPeer(new MemberId(member.getID())));
-        view.removed().forEach(this::showPeer);
+        Origin.excludedFrom(view.removed()).forEach(this::showPeer);
         view.alarms().forEach(this::showAlarm);
         Optional<String> version = view.version();
         if (version.equals(shown)) {

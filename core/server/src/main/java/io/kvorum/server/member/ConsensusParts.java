@@ -33,6 +33,11 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
         return factory().uses().contains(ConsensusFactory.Part.PEERS);
     }
 
+    /** Whether a member may return under its ID with less data than it had. */
+    public boolean allowsSecondLife() {
+        return factory().allowsSecondLife();
+    }
+
     private ConsensusFactory factory() {
         return (ConsensusFactory) configuration.parts().consensus().factory();
     }

@@ -1,5 +1,7 @@
 package io.kvorum.server.peers;
 
+import io.kvorum.engine.origin.OriginGate;
+import io.kvorum.engine.origin.OwnHistory;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.setting.ClusterSettings;
 import io.kvorum.server.config.setting.MemberSettings;
@@ -31,8 +33,19 @@ public record PeerParts(Configuration configuration, Part part) {
         return configuration.parts().peerTransport().map(part -> new PeerParts(configuration, part));
     }
 
-    /** For a member that knows who it is. */
+    /** For a member that runs. It reaches only the peers that share its history. */
+    public PeerTransport create(NodeRuntime runtime, NodeIdentity identity, OwnHistory history) {
+        RemovalCheck removal = new RemovalCheck(configuration, runtime, identity.memberId(), history);
+        PeerTransport transport = create(runtime, identity, new RefusedByPeers(runtime, removal));
+        return new OriginGate(transport, history, runtime.clock(), electionTimeout());
+    }
+
+    /** For a process that has a member's IDs but no state. */
     public PeerTransport create(NodeRuntime runtime, NodeIdentity identity) {
+        return create(runtime, identity, new RefusedByPeers(runtime));
+    }
+
+    private PeerTransport create(NodeRuntime runtime, NodeIdentity identity, RefusedByPeers refusals) {
         TlsIdentities tls = identities();
         return create(new Context(
                 runtime,
@@ -45,7 +58,7 @@ public record PeerParts(Configuration configuration, Part part) {
                 Optional.of(tls.towardsPeers()),
                 SourceAddresses.of(configuration),
                 electionTimeout(),
-                new RefusedByPeers(runtime)));
+                refusals));
     }
 
     /** For somebody who asks before it knows its cluster; it listens nowhere and need not be started. */

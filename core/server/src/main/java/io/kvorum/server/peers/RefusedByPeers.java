@@ -25,9 +25,15 @@ final class RefusedByPeers implements Consumer<PeerRefusal> {
 
     private final NodeRuntime runtime;
     private final Lane lane;
+    private final Runnable onRemoved;
     private final Set<PeerRefusal> said = ConcurrentHashMap.newKeySet();
 
     RefusedByPeers(NodeRuntime runtime) {
+        this(runtime, () -> runtime.halt(Removal.REASON, null));
+    }
+
+    RefusedByPeers(NodeRuntime runtime, Runnable onRemoved) {
+        this.onRemoved = onRemoved;
         this.runtime = runtime;
         this.lane = runtime.lane("refusals", 16);
     }
@@ -36,7 +42,7 @@ final class RefusedByPeers implements Consumer<PeerRefusal> {
     public void accept(PeerRefusal refusal) {
         if (refusal.reason() == PeerRefusal.Reason.REMOVED) {
             // Whoever asked for the removal may ask here, and is answered first.
-            runtime.schedule(lane, DELAY, () -> runtime.halt(Removal.REASON, null));
+            runtime.schedule(lane, DELAY, onRemoved);
         } else if (said.size() < SAID_MAX && said.add(refusal)) {
             LoggingEventBuilder warning = LogFields.at(LOG, Level.WARN).addKeyValue("details", refusal.sentence());
             if (refusal.reason() == PeerRefusal.Reason.CLUSTER_MISMATCH) {

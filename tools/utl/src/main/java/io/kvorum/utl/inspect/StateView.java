@@ -15,6 +15,7 @@ import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.cluster.ClusterView;
 import io.kvorum.state.lease.LeaseRecord;
+import io.kvorum.state.origin.Origin;
 import io.kvorum.state.schema.EngineRows;
 import io.kvorum.utl.source.Source;
 import java.util.ArrayList;
@@ -77,7 +78,11 @@ final class StateView {
                     .addIfTrue("learner", member.getIsLearner())
                     .end();
         }
-        cluster.removed()
+        Origin.in(cluster.removed())
+                .ifPresent(origin -> lines.begin("origin")
+                        .text("fingerprint", origin.toString())
+                        .end());
+        Origin.excludedFrom(cluster.removed())
                 .forEach(id -> lines.begin("removed").id("id", id.value()).end());
         for (AlarmMember alarm : cluster.alarms()) {
             lines.begin("alarm")

@@ -1,0 +1,160 @@
+package io.kvorum.engine.origin;
+
+import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.formats.log.LogFields;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Membership;
+import io.kvorum.spi.peer.PeerState;
+import io.kvorum.spi.peer.PeerTarget;
+import io.kvorum.spi.peer.PeerTransport;
+import io.kvorum.spi.runtime.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Asks peers for their member lists, and decides which peers are admitted. Any thread.
+ *
+ * <p>A member with an origin admits a peer only after the peer has reported the same origin, and asks again after each reconnection. A
+ * member without one admits every peer until it knows better, and asks only peers that have asked it. So a cluster that was never restored
+ * sends no requests. The traffic that is held back triggers the requests, so there is no timer.
+ */
+final class PeerHistories {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerHistories.class);
+    private static final long RETRY_NANOSECONDS = Duration.ofMillis(100).toNanos();
+    /** Any sender can claim any number of IDs. */
+    private static final int NON_MEMBERS_MAX = 256;
+
+    /**
+     * The latest request to a peer.
+     *
+     * @param connection identifies the connection at the time of the request
+     * @param history the response, or the one before while the request is pending; null if there is none
+     * @param current whether the response came over this connection
+     */
+    private record Inquiry(
+            long connection,
+            long sentAt,
+            boolean pending,
+            @Nullable PeerHistory history,
+            boolean current) {}
+
+    private final PeerTransport transport;
+    private final OwnHistory own;
+    private final Clock clock;
+    private final Duration timeout;
+    private final Map<MemberId, Inquiry> inquiries = new ConcurrentHashMap<>();
+    private volatile Membership reachable = Membership.EMPTY;
+
+    PeerHistories(PeerTransport transport, OwnHistory own, Clock clock, Duration timeout) {
+        this.transport = transport;
+        this.own = own;
+        this.clock = clock;
+        this.timeout = timeout;
+    }
+
+    void setPeers(Membership membership) {
+        reachable = membership;
+    }
+
+    /** Whether to pass traffic to and from the peer now. Called for every message. */
+    boolean admits(MemberId peer) {
+        if (own.origin().isEmpty() && !isForeign(peer)) {
+            return true;
+        }
+        PeerHistory history = currentHistory(peer);
+        if (history == null || history.blank() || own.differsFrom(history)) {
+            ask(peer);
+            return history != null && history.blank() && reachable.find(peer).isPresent();
+        }
+        return true;
+    }
+
+    /** Whether the peer last reported another history. */
+    boolean isForeign(MemberId peer) {
+        Inquiry last = inquiries.get(peer);
+        return last != null && last.history() != null && own.differsFrom(last.history());
+    }
+
+    /** Only a peer that has an origin or a conflict asks. */
+    void onAskedBy(MemberId peer) {
+        if (currentHistory(peer) == null) {
+            ask(peer);
+        }
+    }
+
+    /** The peer may return with other data. */
+    void onGone(MemberId peer) {
+        inquiries.computeIfPresent(
+                peer, (id, last) -> new Inquiry(last.connection(), last.sentAt(), false, last.history(), false));
+    }
+
+    private @Nullable PeerHistory currentHistory(MemberId peer) {
+        Inquiry last = inquiries.get(peer);
+        return last != null && last.current() && last.connection() == connection(peer) ? last.history() : null;
+    }
+
+    private long connection(MemberId peer) {
+        Optional<PeerState> state = transport.peerState(peer);
+        return state.isPresent() ? state.get().connectedSinceNanoseconds() : 0;
+    }
+
+    private void ask(MemberId peer) {
+        long connection = connection(peer);
+        long now = clock.nanoseconds();
+        Inquiry last = inquiries.get(peer);
+        boolean sameConnection = last != null && last.connection() == connection;
+        if (last != null && sameConnection && (last.pending() || now - last.sentAt() < RETRY_NANOSECONDS)) {
+            return;
+        }
+        if (last == null && inquiries.size() >= reachable.members().size() + NON_MEMBERS_MAX) {
+            inquiries.keySet().removeIf(id -> reachable.find(id).isEmpty());
+        }
+        Inquiry sent = last == null
+                ? new Inquiry(connection, now, true, null, false)
+                : new Inquiry(connection, now, true, last.history(), sameConnection && last.current());
+        if (last == null ? inquiries.putIfAbsent(peer, sent) == null : inquiries.replace(peer, last, sent)) {
+            transport
+                    .channel(MembersProtocol.MEMBERS_CHANNEL)
+                    .call(new PeerTarget.Known(peer), MembersProtocol.REQUEST, timeout)
+                    .thenApply(response -> RunningCluster.of(MembersProtocol.decodeMembers(response)))
+                    .whenComplete((list, failure) -> onResponse(peer, sent, failure == null ? list : null));
+        }
+    }
+
+    private void onResponse(MemberId peer, Inquiry sent, @Nullable RunningCluster list) {
+        PeerHistory history = list == null || own.stopIfRestoredAgain(peer, list) ? null : PeerHistory.of(peer, list);
+        Inquiry done = new Inquiry(sent.connection(), sent.sentAt(), false, history, true);
+        if (inquiries.replace(peer, sent, done) && history != null && own.differsFrom(history)) {
+            if (!history.equals(sent.history())) {
+                warn(history);
+            }
+            own.stopIfOutnumbered(histories());
+        }
+    }
+
+    private List<PeerHistory> histories() {
+        return inquiries.values().stream()
+                .map(Inquiry::history)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private void warn(PeerHistory peer) {
+        LogFields.at(LOG, Level.WARN)
+                .addKeyValue("remote-peer-id", peer.id())
+                .addKeyValue("remote-peer-urls", peer.peerUrls())
+                .addKeyValue("remote-history", OriginConflictException.describe(peer.origin()))
+                .addKeyValue("local-history", OriginConflictException.describe(own.origin()))
+                .log("refusing a peer whose history began differently; restore the same backup on all members, or"
+                        + " replace the members whose data you do not want to keep");
+    }
+}

@@ -1,0 +1,151 @@
+package io.kvorum.e2e.lifecycle;
+
+import static io.kvorum.e2e.cluster.MixedReleaseCluster.Build.CURRENT;
+import static io.kvorum.e2e.cluster.MixedReleaseCluster.Build.LAST_RELEASE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.api.etcdserverpb.RangeResponse;
+import io.kvorum.api.etcdserverpb.SnapshotRequest;
+import io.kvorum.e2e.cluster.Clusters;
+import io.kvorum.e2e.cluster.MixedReleaseCluster;
+import io.kvorum.server.process.ServerProcess;
+import io.kvorum.testing.TestCluster;
+import io.kvorum.testing.TestMember;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores with the cluster's own flags and token, so that the IDs match. {@code RestoreSimulationTest} has all the orders. */
+final class PartialRestoreIT {
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aMemberRestoredAloneIsRefusedAndBothWaysOutWork() throws IOException {
+        try (TestCluster cluster = Clusters.start(directory, 3, Clusters.FAST_ELECTIONS)) {
+            TestMember third = cluster.member(3);
+            put(cluster, 10);
+            List<Path> backups = List.of(save(cluster.member(1)), save(cluster.member(2)), save(third));
+            put(cluster, 10);
+            cluster.members().forEach(TestMember::kill);
+
+            restore(cluster, third, backups.get(2));
+            cluster.members().forEach(TestMember::launch);
+            assertRefused(third);
+            assertServe(cluster.othersThan(third), 21);
+
+            // The first way out keeps the others' data.
+            moveDataAway(third);
+            third.launch("--auto-rejoin");
+            assertServe(cluster.members(), 21);
+
+            // The cluster has now removed the ID that a restore gives, which must not get the restored data replaced.
+            third.kill();
+            restore(cluster, third, backups.get(2));
+            third.launch("--auto-rejoin");
+            assertRefused(third);
+
+            // The second way out keeps the restored data.
+            cluster.members().forEach(TestMember::kill);
+            restore(cluster, cluster.member(1), backups.get(0));
+            restore(cluster, cluster.member(2), backups.get(1));
+            cluster.members().forEach(TestMember::launch);
+            assertServe(cluster.members(), 11);
+        }
+    }
+
+    @Test
+    void membersOfTheLastReleaseAreToldApartByTheirHistory() throws IOException {
+        try (MixedReleaseCluster mixed = MixedReleaseCluster.start(directory, LAST_RELEASE, LAST_RELEASE, CURRENT)) {
+            TestCluster cluster = mixed.cluster();
+            TestMember third = cluster.member(3);
+            put(cluster, 10);
+            Path backup = save(third);
+            put(cluster, 10);
+
+            third.stop();
+            restore(cluster, third, backup);
+            third.launch();
+            assertRefused(third);
+            assertServe(cluster.othersThan(third), 21);
+
+            for (TestMember member : cluster.othersThan(third)) {
+                member.kill();
+                restore(cluster, member, backup);
+            }
+            cluster.members().forEach(TestMember::launch);
+            assertServe(cluster.members(), 11);
+
+            put(cluster, 1);
+            mixed.restart(third, LAST_RELEASE);
+            mixed.restart(cluster.member(1), CURRENT);
+            assertServe(cluster.members(), 12);
+        }
+    }
+
+    private static void assertRefused(TestMember member) {
+        assertThat(member.process().endsWithin(EXIT_TIMEOUT)).as(member::log).isTrue();
+        assertThat(member.process().exitStatus()).as(member::log).isEqualTo(1);
+        assertThat(member.log())
+                .contains(
+                        "this member's history differs from that of the majority: it began with a restore",
+                        "To keep the other members' data, move this member's data directory away",
+                        "To keep this member's data, stop all members, and restore this member's backup on every one")
+                .doesNotContain("\tat ");
+        assertThat(member.dataDirectory()).isDirectoryNotContaining("glob:**/damaged-*");
+    }
+
+    private static void assertServe(List<TestMember> members, long revision) {
+        for (TestMember member : members) {
+            member.awaitReady();
+            RangeResponse response = Clusters.client(member).get("key");
+            assertThat(response.getHeader().getRevision()).as(member.name()).isEqualTo(revision);
+            assertThat(response.getKvs(0).getVersion()).as(member.name()).isEqualTo(revision - 1);
+        }
+    }
+
+    private static void put(TestCluster cluster, int times) {
+        for (int i = 0; i < times; i++) {
+            cluster.put("key", "value");
+        }
+    }
+
+    private Path save(TestMember member) throws IOException {
+        Clusters.client(member).get("key"); // Waits until the member has applied all writes.
+        Path file = directory.resolve(member.name() + ".db");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            var parts = Clusters.client(member).maintenance().snapshot(SnapshotRequest.getDefaultInstance());
+            while (parts.hasNext()) {
+                parts.next().getBlob().writeTo(out);
+            }
+        }
+        return file;
+    }
+
+    private void moveDataAway(TestMember member) throws IOException {
+        Files.move(
+                member.dataDirectory(),
+                Files.createTempDirectory(directory, "old").resolve("data"));
+    }
+
+    private void restore(TestCluster cluster, TestMember member, Path backup) throws IOException {
+        moveDataAway(member);
+        try (ServerProcess command = ServerProcess.in(Files.createTempDirectory(directory, "restore"))) {
+            command.run(List.of(
+                    "restore",
+                    backup.toString(),
+                    "--name=" + member.name(),
+                    "--data-dir=" + member.dataDirectory(),
+                    "--initial-cluster=" + cluster.initialCluster(),
+                    "--initial-advertise-peer-urls=" + member.peerUrl()));
+            assertThat(command.exitStatus()).as(command::log).isZero();
+        }
+    }
+}

@@ -99,8 +99,13 @@ final class JournalConsensus implements Consensus {
 
     private Head find(Journal journal, AppliedState applied) {
         Optional<Head> found = journal.find(context.clusterId());
-        if (found.isEmpty() && context.bootstrap() instanceof Bootstrap.New && !context.hasPromised()) {
-            return journal.create(context.clusterId(), applied.index());
+        if (context.bootstrap() instanceof Bootstrap.New && !context.hasPromised()) {
+            if (found.isEmpty()) {
+                return journal.create(context.clusterId(), applied.index());
+            }
+            if (applied.index() > 0) {
+                JournalOrigin.require(applied, journal, found.get());
+            }
         }
         return found.orElseThrow(
                 () -> new ComponentException("the journal does not exist, but this member is not new: the database"

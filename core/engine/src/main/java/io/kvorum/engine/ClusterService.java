@@ -22,6 +22,7 @@ import io.kvorum.engine.call.Routes;
 import io.kvorum.engine.cluster.MemberIds;
 import io.kvorum.engine.membership.MembershipChanges;
 import io.kvorum.engine.membership.PeerUrls;
+import io.kvorum.engine.progress.Condition;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.MembershipChange;
@@ -35,7 +36,12 @@ import java.util.function.Supplier;
 
 /** The members: lists from the state, changes through the log. */
 record ClusterService(
-        ClusterState cluster, MembershipChanges changes, ReadGate gate, Clock clock, Supplier<Header> headers) {
+        ClusterState cluster,
+        MembershipChanges changes,
+        ReadGate gate,
+        Supplier<Condition> condition,
+        Clock clock,
+        Supplier<Header> headers) {
     void addTo(Routes routes) {
         routes.unary(MemberAddRequest.class, this::memberAdd)
                 .validatedBy(request -> PeerUrls.of(request.getPeerURLsList()));
@@ -117,6 +123,13 @@ record ClusterService(
     }
 
     private <A> void change(MembershipChange change, Reply<A> reply, Function<List<Member>, A> answer) {
+        // Only its own removal is answered without waiting until this member has applied it.
+        boolean leaves = change instanceof MembershipChange.Remove remove
+                && remove.member().value() == headers.get().memberId();
+        if (condition.get().lagging() && !leaves) {
+            reply.fail(ErrorCode.MEMBER_LAGGING.exception());
+            return;
+        }
         gate.readOnly()
                 .ifPresentOrElse(
                         readOnly -> reply.fail(readOnly.refusal()), () -> changes.change(change, reply.from(answer)));

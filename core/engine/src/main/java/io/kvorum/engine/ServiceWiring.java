@@ -91,7 +91,9 @@ record ServiceWiring(
                 new Calls(List.of(core.streams, condition(), new Validation(core.space), identification())).with(data);
 
         Routes others = recipes(calls.services().build());
-        new ClusterService(cluster(), peers.changes(), gate, core.runtime.clock(), core::header).addTo(others);
+        new ClusterService(
+                        cluster(), peers.changes(), gate, core.progress::condition, core.runtime.clock(), core::header)
+                .addTo(others);
         auth(passwords).addTo(others);
         maintenance().addTo(others);
         others.bind(Monitoring.CLUSTER_HEALTH, monitoring()).servedByLearners(request -> true);

@@ -56,6 +56,10 @@ final class RulesOfAllRpcsTest {
         return rpcs().filter(rpc -> !(rpc.getPayload().call() instanceof Rpc.Unary));
     }
 
+    static Stream<Named<Rpc<?, ?, ?>>> unaryRpcs() {
+        return rpcs().filter(rpc -> rpc.getPayload().call() instanceof Rpc.Unary);
+    }
+
     @BeforeEach
     void createWhatTheRequestsName() {
         world.call(
@@ -109,6 +113,16 @@ final class RulesOfAllRpcsTest {
             assertThat(stream.failure.status()).isEqualTo(StatusCode.UNAVAILABLE);
         }
         assertThat(other.failure).isNull();
+    }
+
+    @ParameterizedTest
+    @MethodSource("unaryRpcs")
+    void aLaggingMemberLetsNoCallTimeOut(Rpc<?, ?, ?> rpc) {
+        letMemberTwoLag();
+
+        StreamAnswers<?> outcome = call(2, rpc, EngineWorld.CALLER);
+
+        assertThat(outcome.completed || outcome.failure != null).isTrue();
     }
 
     @Test

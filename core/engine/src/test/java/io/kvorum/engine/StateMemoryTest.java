@@ -16,7 +16,9 @@ import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.StatusRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
 import java.time.Duration;
@@ -117,6 +119,17 @@ final class StateMemoryTest {
         world.run(Duration.ofSeconds(1));
 
         assertThat(world.call(kv::deleteRange, range("0", "a")).deleted()).isBetween(LIMIT / 2_000L, LIMIT / 900L);
+    }
+
+    @Test
+    void aFullMemberAcceptsATransactionThatOnlyDeletes() {
+        fill(i -> put(i + "x".repeat(1_000)));
+        TxnRequest deletion = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(range("0", "a")))
+                .build();
+
+        assertThat(world.call(world.node(3).service(Kv.class)::txn, deletion).succeeded())
+                .isTrue();
     }
 
     @Test

@@ -164,8 +164,7 @@ public final class Proposals implements Component {
                     Retry.NEVER));
             return;
         }
-        // A waiter that fails here must still delete its key, or it would block the queue (R366).
-        if (condition.get().lagging() && !(request instanceof TxnRequest txn && WriteCost.of(txn) == 0)) {
+        if (condition.get().lagging() && !(context instanceof Cleanup)) {
             reply.fail(ErrorCode.MEMBER_LAGGING.exception());
             return;
         }

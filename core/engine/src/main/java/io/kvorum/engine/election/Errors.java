@@ -1,6 +1,7 @@
 package io.kvorum.engine.election;
 
 import io.kvorum.api.Reply;
+import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
@@ -11,8 +12,12 @@ final class Errors {
 
     private Errors() {}
 
+    /** A lagging member keeps its status, which sends the client to another member. etcd has no such error. */
     static <T> Reply<T> plain(Reply<T> reply) {
-        return Reply.of(reply::complete, failure -> reply.fail(failure.deliveredAs(StatusCode.UNKNOWN)));
+        return Reply.of(
+                reply::complete,
+                failure -> reply.fail(
+                        failure.is(ErrorCode.MEMBER_LAGGING) ? failure : failure.deliveredAs(StatusCode.UNKNOWN)));
     }
 
     static KvorumException withText(String text) {

@@ -1,0 +1,13 @@
+package io.kvorum.engine.election;
+
+import io.kvorum.api.CancelActions;
+import io.kvorum.api.RequestContext;
+import io.kvorum.engine.admission.Cleanup;
+import io.kvorum.engine.call.ForwardingContext;
+
+/** Deletes the key of a waiter that has failed, which would otherwise block the queue (R366). */
+final class CleanupContext extends ForwardingContext implements Cleanup {
+    CleanupContext(RequestContext waiter) {
+        super(waiter.detached(), new CancelActions());
+    }
+}

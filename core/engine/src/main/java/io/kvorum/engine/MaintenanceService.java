@@ -10,7 +10,6 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmResponse;
-import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.DefragmentRequest;
 import io.kvorum.api.etcdserverpb.DefragmentResponse;
 import io.kvorum.api.etcdserverpb.DowngradeRequest;
@@ -24,23 +23,21 @@ import io.kvorum.api.etcdserverpb.SnapshotRequest;
 import io.kvorum.api.etcdserverpb.SnapshotResponse;
 import io.kvorum.api.etcdserverpb.StatusRequest;
 import io.kvorum.api.etcdserverpb.StatusResponse;
-import io.kvorum.engine.admission.Proposals;
 import io.kvorum.engine.async.Completions;
 import io.kvorum.engine.backup.Backups;
 import io.kvorum.engine.call.Refusals;
 import io.kvorum.engine.call.Routes;
+import io.kvorum.engine.maintenance.AlarmCalls;
 import io.kvorum.engine.maintenance.BackendHash;
 import io.kvorum.engine.maintenance.DowngradeCalls;
 import io.kvorum.engine.maintenance.HashMeters;
 import io.kvorum.engine.maintenance.LeaderTransfer;
 import io.kvorum.engine.maintenance.MemberStatus;
-import io.kvorum.engine.progress.StateMemory;
 import io.kvorum.engine.read.ReadLanes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.state.access.Caller;
-import io.kvorum.state.command.Operations;
 import io.kvorum.state.mvcc.KeyHash;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.txn.RequestValidation;
@@ -52,8 +49,7 @@ import java.util.function.Supplier;
  * @param header of this moment: its revision is the published one (R20i)
  */
 record MaintenanceService(
-        Proposals proposals,
-        StateMemory memory,
+        AlarmCalls alarms,
         MemberStatus status,
         LeaderTransfer transfer,
         DowngradeCalls downgrades,
@@ -75,24 +71,10 @@ record MaintenanceService(
         routes.unary(DowngradeRequest.class, downgrades::answer);
     }
 
-    /** Whoever raises or clears one must be root, which is looked at when it is executed. */
     private void alarm(RequestContext context, Caller caller, AlarmRequest request, Reply<AlarmResponse> reply) {
         if (Refusals.passes(() -> RequestValidation.check(request), reply)) {
-            proposals.propose(context, caller, Operations.ALARM, request, withMemoryAlarm(request, reply));
+            alarms.propose(context, caller, request, reply);
         }
-    }
-
-    private Reply<AlarmResponse> withMemoryAlarm(AlarmRequest request, Reply<AlarmResponse> reply) {
-        boolean listsIt = request.getAction() == AlarmRequest.AlarmAction.GET
-                && (request.getAlarm() == AlarmType.NONE || request.getAlarm() == AlarmType.NOSPACE);
-        return !listsIt
-                ? reply
-                : Reply.of(
-                        listed -> reply.complete(listed.toBuilder()
-                                .clearAlarms()
-                                .addAllAlarms(memory.withAlarm(listed.getAlarmsList()))
-                                .build()),
-                        reply::fail);
     }
 
     private void describe(RequestContext context, Caller caller, StatusRequest request, Reply<StatusResponse> reply) {

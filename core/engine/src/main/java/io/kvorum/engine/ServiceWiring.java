@@ -28,6 +28,7 @@ import io.kvorum.engine.lease.LeaseAnswers;
 import io.kvorum.engine.lease.LeaseAuthority;
 import io.kvorum.engine.lease.LeaseReads;
 import io.kvorum.engine.lease.ReadOnlyLeases;
+import io.kvorum.engine.maintenance.AlarmCalls;
 import io.kvorum.engine.maintenance.BackendHash;
 import io.kvorum.engine.maintenance.DowngradeCalls;
 import io.kvorum.engine.maintenance.HashMeters;
@@ -196,8 +197,7 @@ record ServiceWiring(
 
     private MaintenanceService maintenance() {
         return new MaintenanceService(
-                core.proposals,
-                core.memory,
+                new AlarmCalls(core.self, core.proposals, core.memory, core.space, core.progress),
                 new MemberStatus(
                         core.config,
                         consensus,

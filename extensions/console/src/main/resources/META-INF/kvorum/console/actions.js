@@ -62,12 +62,15 @@ export async function defragment(name) {
 
 /** @param {string} name of the member that raised it */
 export async function disarm(alarm, name) {
+    let response;
     const done = await ask({
         title: `Disarm the alarm ${alarm.alarm}?`,
         text: `It is raised again if its cause persists on ${name}.`,
         action: 'Disarm',
-        run: () =>
-            administer('maintenance/alarm', {action: 'DEACTIVATE', memberID: alarm.memberID, alarm: alarm.alarm}),
+        run: async () => {
+            const request = {action: 'DEACTIVATE', memberID: alarm.memberID, alarm: alarm.alarm};
+            response = await administer('maintenance/alarm', request);
+        },
     });
-    done && say('Disarmed.');
+    done && say(response.alarms?.length ? 'Disarmed.' : 'Not disarmed: this alarm ends only with its cause.');
 }

@@ -73,6 +73,10 @@ public final class Administration implements Action {
                         .getAlarmsList());
             }
             session.print(AdministrationViews.alarms(disarmed.build()));
+            if (!invocation.isExact()) {
+                AlarmResponse remaining = alarm(session, AlarmRequest.getDefaultInstance());
+                RemainingAlarms.report(session, remaining.getAlarmsList(), invocation.error());
+            }
         }
     }
 

@@ -350,6 +350,11 @@ public final class Engine {
         return core.progress.condition().successors(Condition.Fitness.UNFIT);
     }
 
+    /** The members, as far as this member has applied. Any thread. */
+    public Membership membership() {
+        return core.state.cluster().membership();
+    }
+
     /** The IDs that the cluster has removed, as far as this member has applied. Any thread. */
     public List<MemberId> removedMembers() {
         return core.state.cluster().view().removed();

@@ -18,6 +18,7 @@ import io.kvorum.server.member.Contexts;
 import io.kvorum.server.member.DirectoryWatch;
 import io.kvorum.server.member.MemberMetrics;
 import io.kvorum.server.peers.PeerPortHold;
+import io.kvorum.server.peers.PeerUrlCheck;
 import io.kvorum.server.peers.Removal;
 import io.kvorum.server.peers.RemovedMemberException;
 import io.kvorum.server.plugin.Part;
@@ -93,6 +94,7 @@ final class Startup {
                 // Consensus has registered its channels by now, so no peer message is lost.
                 new Step("listen for peers", this::listenForPeers),
                 new Step("serve health and metrics", () -> get(ClientPort.class).beginMonitoring(get(Services.class))),
+                new Step("compare the peer URLs", this::comparePeerUrls),
                 new Step("wait until ready", this::awaitReady),
                 new Step("record the start", this::recordStart),
                 new Step("wait for the promotion", () -> await(get(Engine.class).promoted())),
@@ -137,6 +139,14 @@ final class Startup {
                     "cannot listen for peers on --" + MemberSettings.LISTEN_PEER_URLS.name() + "="
                             + configuration.get(MemberSettings.LISTEN_PEER_URLS) + ": " + failure.getMessage(),
                     failure);
+        }
+    }
+
+    private void comparePeerUrls() {
+        if (get(Birth.class).bootstrap() instanceof Bootstrap.Restart) {
+            Engine engine = get(Engine.class);
+            new PeerUrlCheck(configuration, get(NodeIdentity.class).memberId(), engine::membership)
+                    .start(get(ThreadedNodeRuntime.class), engine.machine().lane(), engine.ready());
         }
     }
 

@@ -11,15 +11,19 @@ import java.util.List;
  * with. The writer's, or whoever holds its lock.
  */
 final class ChangedKeys {
-    /** About 80 bytes each, and at most a quarter of the heap. */
-    static final int KEYS_MAX = (int) Math.min(2_000_000, Runtime.getRuntime().maxMemory() / 4 / 80);
+    private static final int KEY_BYTES = 80;
 
+    private final long keysMax;
     private final List<Keyspace> keyspaces = new ArrayList<>();
     private final List<Bytes> keys = new ArrayList<>();
     private boolean overflown;
 
+    ChangedKeys(long bytesMax) {
+        this.keysMax = bytesMax / KEY_BYTES;
+    }
+
     void add(WriteBatch batch) {
-        if (overflown || keys.size() + batch.size() > KEYS_MAX) {
+        if (overflown || keys.size() + batch.size() > keysMax) {
             overflown = true;
             keys.clear();
             keyspaces.clear();

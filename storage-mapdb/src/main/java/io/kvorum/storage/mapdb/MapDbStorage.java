@@ -424,7 +424,7 @@ final class MapDbStorage implements StorageBackend {
         writer.lock();
         try {
             MapDbSnapshot snapshot = usable().snapshot(Long.MAX_VALUE);
-            changedKeys = new ChangedKeys();
+            changedKeys = new ChangedKeys(settings.defragmentBytesMax());
             return snapshot;
         } finally {
             writer.unlock();
@@ -437,7 +437,7 @@ final class MapDbStorage implements StorageBackend {
         try {
             usable();
             ChangedKeys taken = changedKeys;
-            changedKeys = new ChangedKeys();
+            changedKeys = new ChangedKeys(settings.defragmentBytesMax());
             return taken;
         } finally {
             writer.unlock();

@@ -13,6 +13,7 @@ import java.util.List;
  * @param pageCacheBytes memory for pages that were read from the data file
  * @param scrubBytesPerSecond how much of the data file is compared with its checksums beside everything else
  * @param valueFileThresholdBytes values of at least this size go to value files; 0 if none do
+ * @param defragmentBytesMax memory for the keys of the rows that change during a defragmentation
  */
 public record StorageSettings(
         long journalBytesMax,
@@ -20,7 +21,8 @@ public record StorageSettings(
         long uncommittedBytesMax,
         long pageCacheBytes,
         long scrubBytesPerSecond,
-        long valueFileThresholdBytes) {
+        long valueFileThresholdBytes,
+        long defragmentBytesMax) {
     public static final ConfigKey<Long> JOURNAL_BYTES = ConfigKey.bytes(
             "journal-bytes",
             64L << 20,
@@ -66,13 +68,22 @@ public record StorageSettings(
                     + " in the B+tree and defragmentation moves existing ones back into it, which allows a rollback to a release"
                     + " without value files");
 
+    public static final ConfigKey<Long> DEFRAGMENT_BYTES_MAX = ConfigKey.heapBytes(
+            "defragment-bytes-max",
+            160_000_000,
+            4,
+            1L << 20,
+            1L << 34,
+            "Memory for the rows that change during a defragmentation, 80 bytes each; when it is full, the defragmentation fails");
+
     public static final List<ConfigKey<?>> KEYS = List.of(
             JOURNAL_BYTES,
             PINNED_BYTES_MAX,
             UNCOMMITTED_BYTES_MAX,
             PAGE_CACHE_BYTES,
             SCRUB_BYTES_PER_SECOND,
-            VALUE_FILE_THRESHOLD_BYTES);
+            VALUE_FILE_THRESHOLD_BYTES,
+            DEFRAGMENT_BYTES_MAX);
 
     public static StorageSettings of(Config config) {
         return new StorageSettings(
@@ -81,6 +92,7 @@ public record StorageSettings(
                 config.get(UNCOMMITTED_BYTES_MAX),
                 config.get(PAGE_CACHE_BYTES),
                 config.get(SCRUB_BYTES_PER_SECOND),
-                config.get(VALUE_FILE_THRESHOLD_BYTES));
+                config.get(VALUE_FILE_THRESHOLD_BYTES),
+                config.get(DEFRAGMENT_BYTES_MAX));
     }
 }

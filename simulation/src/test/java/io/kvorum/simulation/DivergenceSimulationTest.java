@@ -3,12 +3,16 @@ package io.kvorum.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.kvorumpb.MemberProgress;
 import io.kvorum.engine.config.Upkeep;
+import io.kvorum.simulation.node.Parts;
 import io.kvorum.simulation.node.SimulatedNode;
 import io.kvorum.simulation.part.ConsensusDecorator;
 import io.kvorum.simulation.part.MachineDecorator;
+import io.kvorum.simulation.part.PeerDecorator;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -17,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,6 +84,31 @@ final class DivergenceSimulationTest {
                 .containsExactly(wrong);
         assertThat(cluster.nodes.get(cluster.leader())).isNotSameAs(wrong);
         cluster.call(2, ThreeMembers.put(1));
+    }
+
+    @Test
+    void aFalseAlarmFailsAnOrdinaryRun() {
+        Parts parts = DefaultParts.raft().withPeers(peers -> new PeerDecorator(peers) {
+            @Override
+            protected Bytes outgoing(String channel, MemberId to, Bytes message) {
+                return channel.equals("progress") ? withWrongFingerprints(message) : message;
+            }
+        });
+
+        assertThat(new ClusterRun(1, SimulationSettings.of(3, parts)).run().violations())
+                .first()
+                .asString()
+                .startsWith("fingerprints differ");
+    }
+
+    private static Bytes withWrongFingerprints(Bytes message) {
+        try {
+            MemberProgress.Builder report = MemberProgress.parseFrom(message.toByteBuffer()).toBuilder();
+            report.getFingerprintsBuilderList().forEach(fingerprint -> fingerprint.setKeys(fingerprint.getKeys() + 1));
+            return Bytes.wrap(report.build().toByteArray());
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalStateException(malformed);
+        }
     }
 
     private static void writeEvery(ThreeMembers cluster, Duration interval) {

@@ -67,7 +67,9 @@ final class JournalConsensus implements Consensus {
         this.positions = positions;
         this.context = context;
         this.runtime = context.runtime();
-        this.proposals = new Proposals(runtime.random("journal-proposals").nextInt());
+        this.proposals = new Proposals(
+                runtime.random("journal-proposals").nextInt(),
+                runtime.clientMemory().bytesMax());
     }
 
     @Override

@@ -37,14 +37,19 @@ final class Proposals {
     private record Pending(long epoch, Consumer<ProposalFailure> onFailure) {}
 
     private final long processId;
+    private final long queueBytesMax;
     private final Queue<Proposal> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queued = new AtomicInteger();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final Map<Long, Pending> pending = new LinkedHashMap<>();
     private int registered;
 
-    /** @param processId a random number, the upper half of each proposal number, that distinguishes this process from earlier ones */
-    Proposals(int processId) {
+    /**
+     * @param processId a random number, the upper half of each proposal number, that distinguishes this process from earlier ones
+     * @param clientMemoryBytes the member's memory for clients, a third of which limits the queue
+     */
+    Proposals(int processId, long clientMemoryBytes) {
+        this.queueBytesMax = Math.min(QUEUE_BYTES_MAX, clientMemoryBytes / 3);
         this.processId = (long) processId << 32;
     }
 
@@ -93,7 +98,7 @@ final class Proposals {
         int factor = fromClient ? 1 : 2;
         int count = queued.incrementAndGet();
         long bytesBefore = queuedBytes.getAndAdd(proposal.payload().length());
-        if (count > factor * QUEUE_MAX || bytesBefore >= factor * QUEUE_BYTES_MAX) {
+        if (count > factor * QUEUE_MAX || bytesBefore >= factor * queueBytesMax) {
             releaseCapacity(proposal);
             return false;
         }

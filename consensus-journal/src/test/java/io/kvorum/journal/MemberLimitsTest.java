@@ -30,10 +30,14 @@ final class MemberLimitsTest {
 
     @Test
     void theLeadersQueueIsLimitedInBytes() {
-        Proposals proposals = new Proposals(1);
+        requireLimit(new Proposals(1, Long.MAX_VALUE), 32);
+        requireLimit(new Proposals(1, 12 << 20), 4);
+    }
+
+    private static void requireLimit(Proposals proposals, int mebibytes) {
         Proposals.Proposal large = new Proposals.Proposal(1, 1, 1, Bytes.wrap(new byte[1 << 20]), Optional.empty());
         while (proposals.offer(large, true)) {
-            assertThat(proposals.waiting()).isLessThanOrEqualTo(32);
+            assertThat(proposals.waiting()).isLessThanOrEqualTo(mebibytes);
         }
         assertThat(proposals.offer(large, false)).as("the members' own reserve").isTrue();
         proposals.removeFirst();

@@ -127,6 +127,35 @@ public class DiskTroubleIT {
         awaitRecovery();
     }
 
+    /** The stalled member's log is up to date, and after a restart of the healthy one, it has also been connected longest. */
+    @Test
+    void aGracefulStopAvoidsAStalledMember() throws IOException {
+        SmallDisk disk = prepare("storage", false);
+        healthy.stop();
+        healthy.start();
+        TestMember leader = cluster.member(2);
+        disk.setFrozen(true);
+        try {
+            Await.until(victim::log, () -> {
+                tryPut();
+                return isStalled();
+            });
+            cluster.transferLeadership(leader);
+            String successor =
+                    Long.toHexString(healthy.awaitStatus().getHeader().getMemberId());
+            leader.stop();
+            assertThat(leader.log().lines().filter(line -> line.contains("transferee-member-id")))
+                    .as(leader::log)
+                    .singleElement()
+                    .asString()
+                    .contains("leadership transferred", successor);
+        } finally {
+            disk.setFrozen(false);
+            leader.start();
+        }
+        awaitRecovery();
+    }
+
     @Test
     void aFollowerKeepsUpWithMoreWritesThanItsLogDiskHolds() {
         prepare("log", false);

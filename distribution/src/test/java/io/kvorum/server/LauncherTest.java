@@ -85,6 +85,13 @@ final class LauncherTest {
     }
 
     @Test
+    void linesMayEndWithACarriageReturnAlone() throws Exception {
+        Files.writeString(options, "# comment\r-Dfirst=1\r\r-Dlast=2\r");
+
+        assertThat(launch(0, "")).contains("first = 1\n", "last = 2\n");
+    }
+
+    @Test
     void theFileMayBeEmpty() throws Exception {
         Files.writeString(options, "");
 

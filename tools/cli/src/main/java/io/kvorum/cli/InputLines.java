@@ -26,7 +26,11 @@ public final class InputLines {
         return read(false);
     }
 
-    /** Like {@link #next}, but drops a last line without a line feed, which may have been cut off. */
+    /**
+     * Like {@link #next}, but drops a last line without a line feed, which may have been cut off.
+     *
+     * @throws Failure also if that would drop lines that end with a carriage return alone
+     */
     public @Nullable String nextComplete() {
         return read(true);
     }
@@ -39,9 +43,21 @@ public final class InputLines {
                 line.write(next);
                 next = in.read();
             }
+            if (next < 0 && onlyComplete) {
+                rejectCarriageReturns(line.toString(StandardCharsets.ISO_8859_1));
+            }
             return next < 0 && (onlyComplete || line.size() == 0) ? null : decode(line.toByteArray());
         } catch (IOException unreadable) {
             throw new Failure(Failure.INVALID_INPUT, "cannot read standard input: " + unreadable.getMessage());
+        }
+    }
+
+    private void rejectCarriageReturns(String dropped) {
+        int first = dropped.indexOf('\r');
+        // After other lines, a final carriage return is a CRLF that was cut off.
+        if (first >= 0 && (isFirst || first < dropped.length() - 1)) {
+            throw new Failure(
+                    Failure.INVALID_INPUT, "standard input has CR-only line endings; save it with LF or CRLF");
         }
     }
 

@@ -8,6 +8,10 @@ import io.kvorum.ctl.server.ServerPool;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs commands from a pipe or a file in order, by default until one fails. */
 final class Script {
@@ -15,6 +19,9 @@ final class Script {
     private final Invocation invocation;
     private final boolean keepGoing;
     private final InputLines in;
+
+    /** The lines that were read together with the current one, because they end with a carriage return alone. */
+    private final Deque<String> ahead = new ArrayDeque<>();
 
     /** @param keepGoing whether to continue after a command fails */
     Script(Commands commands, Invocation invocation, boolean keepGoing) {
@@ -30,11 +37,12 @@ final class Script {
         int failed = 0;
         int number = 0;
         StringBuilder lines = new StringBuilder();
-        for (String line = in.next(); line != null; line = in.next()) {
+        for (String line = nextLine(); line != null; line = nextLine()) {
             number++;
             TypedLine typed = TypedLine.of(lines.append(line).toString());
             if (typed.isOpen()) {
-                lines.append('\n');
+                // A quoted carriage return stays part of the value.
+                lines.append(ahead.isEmpty() || line.endsWith("\\") ? '\n' : '\r');
                 continue;
             }
             lines.setLength(0);
@@ -59,6 +67,15 @@ final class Script {
             return io.kvorum.cli.Failure.INVALID_INPUT;
         }
         return failed;
+    }
+
+    private @Nullable String nextLine() {
+        String text = ahead.isEmpty() ? in.next() : null;
+        if (text != null) {
+            // TypedLine handles the carriage return of a CRLF.
+            ahead.addAll(List.of(text.split("\r(?!\\z)", -1)));
+        }
+        return ahead.poll();
     }
 
     static boolean isEnd(TypedLine line) {

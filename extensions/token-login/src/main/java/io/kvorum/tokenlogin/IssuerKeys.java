@@ -5,6 +5,7 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.tls.HandshakeFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -108,7 +109,7 @@ final class IssuerKeys {
                 LOG.warn(
                         "cannot load --token-login-jwks {} ({}); keeping {} cached keys",
                         source,
-                        failure.toString(),
+                        HandshakeFailure.reason(failure).orElseGet(failure::toString),
                         keys.size());
             }
             outcome.completeExceptionally(failure);

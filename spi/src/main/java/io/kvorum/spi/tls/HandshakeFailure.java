@@ -1,5 +1,7 @@
 package io.kvorum.spi.tls;
 
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.LinkedHashSet;
@@ -82,12 +84,28 @@ public final class HandshakeFailure {
         // A local certificate check gives the most precise reason; the outermost exception names the certificate.
         return chain.stream()
                 .filter(CertificateException.class::isInstance)
-                .map(HandshakeFailure::oneLine)
+                .map(rejection -> invalidDates(rejection).orElseGet(() -> oneLine(rejection)))
                 .findFirst()
                 .or(() -> chain.stream()
                         .filter(SSLException.class::isInstance)
                         .reduce((outer, inner) -> inner)
                         .map(inmost -> translated(inmost, shown)));
+    }
+
+    /** Replaces the JDK's "validity check failed", which names neither the certificate nor the date. */
+    private static Optional<String> invalidDates(Throwable rejection) {
+        if (!oneLine(rejection).endsWith("validity check failed")
+                || !(rejection.getCause() instanceof CertPathValidatorException path)
+                || path.getIndex() < 0
+                || !(path.getCertPath().getCertificates().get(path.getIndex()) instanceof X509Certificate invalid)) {
+            return Optional.empty();
+        }
+        String name = invalid.getSubjectX500Principal().toString().replaceAll("\\p{Cntrl}", "?");
+        String dates = path.getReason() == BasicReason.NOT_YET_VALID
+                ? "is not valid before " + invalid.getNotBefore().toInstant()
+                : "expired on " + invalid.getNotAfter().toInstant();
+        return Optional.of(
+                "the other side's " + (path.getIndex() == 0 ? "" : "CA ") + "certificate \"" + name + "\" " + dates);
     }
 
     private static String translated(Throwable failure, X509Certificate... shown) {

@@ -145,7 +145,11 @@ public record Connection(
         if (tls.isWanted()) {
             builder.tls(tls.options(directory));
         }
-        return new Server(builder.build(), largestRequest == 0 ? REQUEST_BYTES : largestRequest, retriesUnreachable);
+        return new Server(
+                builder.build(),
+                largestRequest == 0 ? REQUEST_BYTES : largestRequest,
+                retriesUnreachable,
+                new ConnectionAdvice(directory, tls.certificate));
     }
 
     private record WarningPrinter(@Nullable Output output) implements Consumer<String> {

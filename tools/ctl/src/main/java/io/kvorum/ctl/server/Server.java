@@ -20,21 +20,28 @@ public final class Server implements AutoCloseable {
     private final int largestRequest;
     private final boolean retriesUnreachable;
     private final boolean isLent;
+    private final ConnectionAdvice advice;
 
-    Server(EtcdClient client, int largestRequest, boolean retriesUnreachable) {
-        this(client, largestRequest, retriesUnreachable, false);
+    Server(EtcdClient client, int largestRequest, boolean retriesUnreachable, ConnectionAdvice advice) {
+        this(client, largestRequest, retriesUnreachable, false, advice);
     }
 
-    private Server(EtcdClient client, int largestRequest, boolean retriesUnreachable, boolean isLent) {
+    private Server(
+            EtcdClient client,
+            int largestRequest,
+            boolean retriesUnreachable,
+            boolean isLent,
+            ConnectionAdvice advice) {
         this.client = client;
         this.largestRequest = largestRequest;
         this.retriesUnreachable = retriesUnreachable;
         this.isLent = isLent;
+        this.advice = advice;
     }
 
     /** The same connection for a command that must not close it. */
     Server unclosable() {
-        return new Server(client, largestRequest, retriesUnreachable, true);
+        return new Server(client, largestRequest, retriesUnreachable, true, advice);
     }
 
     /**
@@ -116,7 +123,7 @@ public final class Server implements AutoCloseable {
 
     /** The same connection for a command that is already running: its calls retry until a server is reachable again. */
     public Server persistent() {
-        return new Server(client.persistent(), largestRequest, true, true);
+        return new Server(client.persistent(), largestRequest, true, true, advice);
     }
 
     /** The client, without a timeout, for watches and leases. Translate its errors with {@link #failure}. */
@@ -139,17 +146,8 @@ public final class Server implements AutoCloseable {
         return new ServerFailure(
                 "",
                 failure.retry() == Retry.SAFE
-                        ? "no server is available: " + withAdvice(failure.text())
+                        ? "no server is available: " + advice.addTo(failure.text())
                         : failure.text() + ". If the command writes, it may still have taken effect");
-    }
-
-    /** Also replaces Java's obscure message for a certificate from an unknown CA. */
-    private static String withAdvice(String reason) {
-        int unknown = reason.indexOf("PKIX path building failed");
-        return unknown < 0
-                ? reason + ". Use --endpoints=HOST:PORT to connect to other servers"
-                : reason.substring(0, unknown)
-                        + "the server's certificate is signed by an unknown CA. Pass the CA bundle with --cacert=FILE";
     }
 
     @Override

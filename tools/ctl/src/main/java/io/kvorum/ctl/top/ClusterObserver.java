@@ -14,6 +14,7 @@ import io.kvorum.ctl.metrics.MetricsPage;
 import io.kvorum.ctl.server.Server;
 import io.kvorum.ctl.server.ServerFailure;
 import io.kvorum.ctl.session.ConnectionFlags;
+import io.kvorum.spi.tls.HandshakeFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -154,7 +155,8 @@ final class ClusterObserver implements AutoCloseable {
             try {
                 page = metrics.read(endpoint);
             } catch (IOException unread) {
-                problem = "no metrics at " + metrics.of(endpoint) + ": " + unread.getMessage()
+                problem = "no metrics at " + metrics.of(endpoint) + ": "
+                        + HandshakeFailure.reason(unread).orElse(unread.getMessage())
                         + "; set their location with --metrics-url";
             }
         }

@@ -7,6 +7,7 @@ import io.kvorum.cli.Failure;
 import io.kvorum.cli.Output;
 import io.kvorum.formats.CertificateNames;
 import io.kvorum.formats.ServerUrl;
+import io.kvorum.spi.tls.HandshakeFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -77,7 +78,8 @@ final class Http {
                 return send(endpoint, method, path, form, waits);
             } catch (IOException unreached) {
                 ServerUrl url = ServerUrl.parse(endpoint);
-                String reason = String.valueOf(unreached.getMessage()).toLowerCase(java.util.Locale.ROOT);
+                String reason = HandshakeFailure.reason(unreached)
+                        .orElse(String.valueOf(unreached.getMessage()).toLowerCase(java.util.Locale.ROOT));
                 problems.add("error #" + problems.size() + ": dial tcp " + url.host() + ":" + url.port() + ": connect: "
                         + reason);
             }

@@ -15,9 +15,11 @@ import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.PeerChannel.Urgency;
+import io.kvorum.spi.peer.PeerTarget;
 import io.kvorum.transport.grpc.peer.connection.PeerSettings;
 import io.kvorum.transport.grpc.peer.wire.PeerMethod;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Connections that are made, break, are made again, and do not wait for one another. */
@@ -180,6 +182,20 @@ class PeerConnectionsTest {
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
                         failure -> assertThat(failure.getStatus().getCode()).isEqualTo(expected));
+    }
+
+    @Test
+    void aMemberWithoutACertificateIsToldHowToMoveToTls() {
+        try (TestMember member = TestMember.stranger()) {
+            var call = member.channel()
+                    .call(
+                            new PeerTarget.Address(LoopbackPorts.url().replace("http:", "https:")),
+                            Bytes.EMPTY,
+                            Duration.ofMinutes(1));
+
+            assertThatThrownBy(call.toCompletableFuture()::join)
+                    .hasMessageContaining("'Moving a cluster to peer TLS' in docs/security.md");
+        }
     }
 
     @Test

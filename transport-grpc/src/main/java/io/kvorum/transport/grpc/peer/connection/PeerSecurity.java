@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class PeerSecurity implements AutoCloseable {
     private static final List<String> PROTOCOLS = List.of(ApplicationProtocolNames.HTTP_2);
 
+    private static final String MIGRATION =
+            ". All members need certificates before a peer URL changes to https; see 'Moving a cluster to peer TLS' in docs/security.md";
+
     private static final Logger LOG = LoggerFactory.getLogger(PeerSecurity.class);
 
     private final HandshakeThreads handshakes = new HandshakeThreads("kvorum-peer-tls");
@@ -52,7 +55,7 @@ public final class PeerSecurity implements AutoCloseable {
      * @throws ComponentException if it is none, or there is no certificate for it
      */
     public PeerAddress toListenAt(String url) {
-        return require(PeerAddress.of(url), listener.isPresent());
+        return require(PeerAddress.of(url), listener.isPresent(), "");
     }
 
     /**
@@ -61,14 +64,14 @@ public final class PeerSecurity implements AutoCloseable {
      * @throws ComponentException if it is none, or this member cannot connect there
      */
     public PeerAddress toConnectTo(String url) {
-        return require(PeerAddress.of(url), connecting.isPresent());
+        return require(PeerAddress.of(url), connecting.isPresent(), MIGRATION);
     }
 
-    private static PeerAddress require(PeerAddress address, boolean tls) {
+    private static PeerAddress require(PeerAddress address, boolean tls, String advice) {
         if (address.secure() && !tls) {
-            throw new ComponentException(
-                    "peer URL " + address.url()
-                            + " requires TLS, but this member has no certificate; set --peer-cert-file and --peer-key-file, or --peer-auto-tls");
+            throw new ComponentException("peer URL " + address.url()
+                    + " requires TLS, but this member has no certificate; set --peer-cert-file and --peer-key-file, or --peer-auto-tls"
+                    + advice);
         }
         return address;
     }

@@ -44,6 +44,7 @@ public final class EventLoops implements AutoCloseable {
      * @param nativeTransport whether to use epoll where it is available
      */
     public EventLoops(int count, boolean nativeTransport) {
+        LibraryWarnings.suppress();
         this.epoll = nativeTransport && Epoll.isAvailable();
         IoHandlerFactory handlers = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         this.group = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("kvorum-client", true), handlers);

@@ -1,12 +1,16 @@
 package io.kvorum.transport.grpc.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.peer.PeerTarget;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -95,6 +99,17 @@ class PeerPortStraysTest {
             one.sendUntilHeard(two, "after");
 
             assertThat(two.counted("kvorum_peer_strays_total")).isEqualTo(5);
+            assertThat(libraries.told).isEmpty();
+        }
+    }
+
+    @Test
+    void grpcDoesNotWarnOfAPeerWhoseNameIsUnknown() {
+        try (TestMember member = TestMember.stranger()) {
+            PeerTarget unknown = new PeerTarget.Address("http://member-two.invalid:2380");
+            var call = member.channel().call(unknown, Bytes.EMPTY, Duration.ofMinutes(1));
+
+            assertThatThrownBy(call.toCompletableFuture()::join).hasMessageContaining("member-two.invalid");
             assertThat(libraries.told).isEmpty();
         }
     }

@@ -1,6 +1,7 @@
 package io.kvorum.transport.grpc.peer.connection;
 
 import io.kvorum.spi.peer.PeerChannel.Urgency;
+import io.kvorum.transport.netty.LibraryWarnings;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -39,6 +40,7 @@ public final class PeerEventLoops implements AutoCloseable {
 
     /** @param threads at least two */
     PeerEventLoops(int threads) {
+        LibraryWarnings.suppress();
         group = new MultiThreadIoEventLoopGroup(
                 threads,
                 new DefaultThreadFactory("kvorum-peer", true),

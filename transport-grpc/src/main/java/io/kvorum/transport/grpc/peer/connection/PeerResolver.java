@@ -5,11 +5,13 @@ import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.netty.NettyChannelBuilder;
+import io.kvorum.transport.netty.LibraryWarnings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +24,15 @@ import java.util.List;
  */
 final class PeerResolver extends NameResolver {
     private static final String SCHEME = "peer";
+    private static final String TARGET = SCHEME + ":///member";
+
+    static {
+        // gRPC would warn of an unknown name several times a second, on threads that the application shares. PeerLink
+        // logs it once.
+        LibraryWarnings.suppress(
+                "io.grpc.internal.ManagedChannelImpl",
+                record -> Arrays.toString(record.getParameters()).contains(TARGET));
+    }
 
     private final PeerAddress address;
     private final Args channel;
@@ -34,7 +45,7 @@ final class PeerResolver extends NameResolver {
 
     @SuppressWarnings("deprecation") // the replacement is a registry that the whole JVM shares
     static NettyChannelBuilder channelTo(PeerAddress address) {
-        return NettyChannelBuilder.forTarget(SCHEME + ":///member").nameResolverFactory(new NameResolver.Factory() {
+        return NettyChannelBuilder.forTarget(TARGET).nameResolverFactory(new NameResolver.Factory() {
             @Override
             public NameResolver newNameResolver(URI target, Args channel) {
                 return new PeerResolver(address, channel);

@@ -1,0 +1,75 @@
+package io.kvorum.transport.grpc.http2;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kvorum.formats.Frames;
+import io.kvorum.tck.client.ScriptedServices;
+import io.kvorum.transport.grpc.Stack;
+import io.kvorum.transport.grpc.TestNode;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What an application that embeds a member finds in gRPC's log. */
+final class LibraryLogTest {
+    private static final String RANGE = "/etcdserverpb.KV/Range";
+
+    private final Logger grpc = Logger.getLogger("io.grpc.netty");
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final Handler recorder = new Handler() {
+        @Override
+        public void publish(LogRecord record) {
+            if (record.getLevel().equals(Level.WARNING)) {
+                warnings.add(record.getMessage());
+            }
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
+    };
+
+    @BeforeEach
+    void record() {
+        grpc.addHandler(recorder);
+    }
+
+    @AfterEach
+    void stopRecording() {
+        grpc.removeHandler(recorder);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCallThatIsCancelledDuringItsResponseIsNotLogged(Stack stack) throws Exception {
+        try (TestNode node = stack.serve();
+                FrameClient client = new FrameClient(node.socket(), Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, 1)) {
+            node.services.onRange((request, reply) -> reply.complete(ScriptedServices.found("k", "v")));
+            client.call(1, RANGE, new byte[0]).flush().read(Frames.DATA);
+            client.number(Frames.RESET, 1, Http2Error.CANCEL.number);
+            client.call(3, RANGE, new byte[0]).flush().read(Frames.DATA);
+
+            assertThat(warnings).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theApplicationsOwnServerStillLogs(Stack stack) {
+        stack.serve().close();
+
+        Logger.getLogger("io.grpc.netty.NettyServerHandler").warning("from the application's thread");
+
+        assertThat(warnings).containsExactly("from the application's thread");
+    }
+}

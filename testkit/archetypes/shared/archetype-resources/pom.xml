@@ -63,6 +63,15 @@
       </exclusions>
     </dependency>
 #end
+#if ("@point@" == "service")
+    <!-- The member on which the contract tests run the service -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-embedded</artifactId>
+      <version>${kvorum.version}</version>
+      <scope>test</scope>
+    </dependency>
+#end
 #if ("@simulated@" == "true")
     <dependency>
       <groupId>io.kvorum</groupId>

@@ -2,10 +2,10 @@ package io.kvorum.docs.counter;
 
 import com.google.protobuf.Message;
 import io.kvorum.spi.service.ServiceFactory;
-import io.kvorum.tck.service.ServiceContract;
+import io.kvorum.tck.service.HostedServiceContract;
 import java.util.Map;
 
-final class CounterContractTest extends ServiceContract {
+final class CounterContractTest extends HostedServiceContract {
     @Override
     protected ServiceFactory factory() {
         return new CounterPlugin();

@@ -27,14 +27,17 @@ final class WrongCounterTest {
     @TestFactory
     List<DynamicTest> theKitNoticesEachFlaw() {
         return List.of(
-                notices(
-                        CounterContractTest.class,
-                        EndsTwice.class,
-                        "required_svc2_everyUnaryMethodHasASampleAndResponds"),
-                notices(
-                        CounterContractTest.class,
-                        RetriesAfterErrors.class,
-                        "required_svc4_aWriteThatTimedOutIsNotRepeated"));
+                notices(Right.class, EndsTwice.class, "required_svc2_everyUnaryMethodHasASampleAndResponds"),
+                notices(Right.class, RetriesAfterErrors.class, "required_svc4_aWriteThatTimedOutIsNotRepeated"));
+    }
+
+    @Test
+    void theCounterPassesOverScriptedServices() {
+        EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(Right.class))
+                .execute()
+                .testEvents()
+                .assertStatistics(counts -> counts.started(6).succeeded(6));
     }
 
     @Test
@@ -44,6 +47,14 @@ final class WrongCounterTest {
                 .execute()
                 .testEvents()
                 .assertStatistics(counts -> counts.failed(1).aborted(4).succeeded(1));
+    }
+
+    /** The unchanged counter, tested without a member. */
+    static final class Right extends Flawed {
+        @Override
+        void txn(Kv kv, RequestContext context, TxnRequest request, Reply<TxnAnswer> reply) {
+            kv.txn(context, request, reply);
+        }
     }
 
     static final class AlwaysFails extends Flawed {

@@ -9,6 +9,9 @@
  * <tr><td>SVC-3</td><td>A caller gets only results of inner calls that carried its own identity.</td></tr>
  * <tr><td>SVC-4</td><td>A write whose outcome is unknown is not repeated.</td></tr>
  * <tr><td>SVC-5</td><td>{@code close} may be called repeatedly, and while calls are still in progress.</td></tr>
+ * <tr><td>SVC-13</td><td>A stream responds or ends, whether its inner calls succeed or fail. It ends at most once, and sends nothing afterwards.</td></tr>
+ * <tr><td>SVC-14</td><td>A response that the sink has refused is offered again, before any other.</td></tr>
+ * <tr><td>SVC-15</td><td>A cancelled stream leaves no repeating timer and no inner stream behind.</td></tr>
  * </table>
  *
  * <table>

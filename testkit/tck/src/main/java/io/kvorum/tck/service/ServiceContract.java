@@ -23,15 +23,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The rules for services (SVC-1 to SVC-5). Extend it, and provide your factory and a request for each unary method.
+ * The rules for unary methods (SVC-1 to SVC-5), over scripted inner services and without a server. Extend it, and provide your factory and
+ * a request for each unary method. {@link HostedServiceContract} runs them on a real member, and also tests streams.
  *
  * @since 1.14
  */
 @Experimental
 @ExtendWith(BrokenRule.class)
 public abstract class ServiceContract {
-    private static final String ALICE = "alice";
-    private static final String BOB = "bob";
+    static final String ALICE = "alice";
+    static final String BOB = "bob";
 
     /** The factory under test. */
     protected abstract ServiceFactory factory();
@@ -49,9 +50,13 @@ public abstract class ServiceContract {
         return new ScriptedServices().builder().build();
     }
 
-    private ServiceUnderTest create() {
+    ServiceUnderTest create() {
         ServiceFactory factory = factory();
-        return new ServiceUnderTest(factory, config(factory), innerServices());
+        return new ScriptedHost(factory, config(factory), innerServices());
+    }
+
+    Map<String, Message> unarySamples() {
+        return sampleRequests();
     }
 
     /** The inner calls of one successful call. If it fails, the test is skipped, because the test of the samples reports that. */
@@ -65,12 +70,12 @@ public abstract class ServiceContract {
     }
 
     private void skipIfASampleFails() {
-        sampleRequests().forEach(this::innerCallsOf);
+        unarySamples().forEach(this::innerCallsOf);
     }
 
-    private ServiceUnderTest failing(Predicate<InnerCalls.Call> which, ErrorCode error) {
+    ServiceUnderTest failing(Predicate<InnerCalls.Call> which, ErrorCode error) {
         ServiceUnderTest service = create();
-        service.inner().failWith(call -> which.test(call) ? Optional.of(error.exception()) : Optional.empty());
+        service.inner().failWith(which, error);
         return service;
     }
 
@@ -91,8 +96,8 @@ public abstract class ServiceContract {
                             .filter(rpc -> rpc.call() instanceof Rpc.Unary)
                             .map(rpc -> rpc.method().getName()))
                     .as("the unary methods, compared with sampleRequests()")
-                    .containsExactlyInAnyOrderElementsOf(sampleRequests().keySet());
-            sampleRequests()
+                    .containsExactlyInAnyOrderElementsOf(unarySamples().keySet());
+            unarySamples()
                     .forEach((method, request) -> assertThat(service.call(method, request, ALICE, ALICE, ALICE))
                             .as("the responses of %s", method)
                             .noneMatch(KvorumException.class::isInstance));
@@ -101,7 +106,7 @@ public abstract class ServiceContract {
 
     @Test
     void required_svc2_aFailedInnerCallEndsItsCallsAndNoLaterOne() {
-        sampleRequests().forEach((method, request) -> {
+        unarySamples().forEach((method, request) -> {
             for (InnerCalls.Call failed : innerCallsOf(method, request)) {
                 try (ServiceUnderTest service = failing(call -> call.number() == failed.number(), ErrorCode.TIMEOUT)) {
                     service.call(method, request, ALICE, ALICE, ALICE);
@@ -115,12 +120,13 @@ public abstract class ServiceContract {
 
     @Test
     void required_svc3_aCallerWithoutPermissionGetsNoResultOfAnother() {
-        sampleRequests().forEach((method, request) -> {
+        unarySamples().forEach((method, request) -> {
             if (innerCallsOf(method, request).isEmpty()) {
                 return;
             }
-            try (ServiceUnderTest service =
-                    failing(call -> call.token().equals(Optional.of(BOB)), ErrorCode.PERMISSION_DENIED)) {
+            try (ServiceUnderTest service = create()) {
+                Optional<String> denied = Optional.of(service.tokenOf(BOB));
+                service.inner().failWith(call -> call.token().equals(denied), ErrorCode.PERMISSION_DENIED);
                 assertThat(service.call(method, request, ALICE, ALICE, BOB, BOB, ALICE))
                         .as("which calls of %s fail if only the third and fourth caller lack permission", method)
                         .map(KvorumException.class::isInstance)
@@ -131,7 +137,7 @@ public abstract class ServiceContract {
 
     @Test
     void required_svc4_aWriteThatTimedOutIsNotRepeated() {
-        sampleRequests().forEach((method, request) -> {
+        unarySamples().forEach((method, request) -> {
             for (InnerCalls.Call write : innerCallsOf(method, request).stream()
                     .filter(InnerCalls.Call::mayWrite)
                     .toList()) {
@@ -151,7 +157,7 @@ public abstract class ServiceContract {
     void required_svc5_closeMayBeRepeatedDuringCalls() {
         skipIfASampleFails();
         try (ServiceUnderTest service = create()) {
-            sampleRequests().forEach((method, request) -> service.start(method, request, ALICE, BOB));
+            unarySamples().forEach((method, request) -> service.start(method, request, ALICE, BOB));
             assertThatCode(service.service()::close).doesNotThrowAnyException();
             assertThatCode(service.service()::close).doesNotThrowAnyException();
         }

@@ -17,8 +17,9 @@ final class PagesTest {
     private static final Path EXAMPLES = Path.of("src/test/java/io/kvorum/docs/examples");
     private static final Pattern EXAMPLE =
             Pattern.compile("<!-- example: (\\w+) -->\n```java\n(.*?)```\n", Pattern.DOTALL);
+    private static final Pattern EXCERPT =
+            Pattern.compile("(<!-- example: (\\w+/\\w+\\.\\w+)#(\\w+) -->\n```\\w+\n).*?```\n", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("/docs/examples/(\\w+)\\.java\\)");
-    private static final Pattern REGION = Pattern.compile("// region page\n(.*)// endregion\n", Pattern.DOTALL);
 
     /** With {@code -Dkvorum.golden.rewrite=true} the pages are made to show what is compiled. */
     @Test
@@ -28,9 +29,13 @@ final class PagesTest {
             LINK.matcher(page.text()).results().forEach(link -> shown.add(link.group(1)));
             String text = EXAMPLE.matcher(page.text()).replaceAll(found -> {
                 shown.add(found.group(1));
-                return Matcher.quoteReplacement(
-                        "<!-- example: " + found.group(1) + " -->\n```java\n" + region(found.group(1)) + "```\n");
+                return Matcher.quoteReplacement("<!-- example: " + found.group(1) + " -->\n```java\n"
+                        + region(EXAMPLES.resolve(found.group(1) + ".java"), "page") + "```\n");
             });
+            // A larger example has a package of its own, and regions with names.
+            text = EXCERPT.matcher(text)
+                    .replaceAll(found -> Matcher.quoteReplacement(found.group(1)
+                            + region(EXAMPLES.resolveSibling(found.group(2)), found.group(3)) + "```\n"));
             if (Boolean.getBoolean("kvorum.golden.rewrite")) {
                 Files.writeString(page.file(), text);
             } else {
@@ -48,13 +53,14 @@ final class PagesTest {
         }
     }
 
-    private static String region(String name) {
+    private static String region(Path file, String name) {
         try {
-            Matcher region = REGION.matcher(Files.readString(EXAMPLES.resolve(name + ".java")));
-            assertThat(region.find()).as("region in " + name).isTrue();
+            Matcher region = Pattern.compile("// region " + name + "\n(.*?)// endregion\n", Pattern.DOTALL)
+                    .matcher(Files.readString(file));
+            assertThat(region.find()).as("region %s in %s", name, file).isTrue();
             return region.group(1).stripIndent();
         } catch (IOException failure) {
-            throw new AssertionError("no example " + name, failure);
+            throw new AssertionError("no example " + file, failure);
         }
     }
 }

@@ -35,9 +35,12 @@ public final class MixedReleaseCluster implements AutoCloseable {
     /** The installation of each member's next start, by the member's name. */
     private final Map<String, Path> homes = new ConcurrentHashMap<>();
 
+    private final Map<String, String> environment;
     private final TestCluster cluster;
 
-    private MixedReleaseCluster(Path directory, List<Build> builds) throws IOException {
+    private MixedReleaseCluster(Path directory, Map<String, String> environment, List<Build> builds)
+            throws IOException {
+        this.environment = environment;
         // The first call may build the startup cache, which would be much slower beside a running cluster.
         for (Build build : Build.values()) {
             build.home();
@@ -58,7 +61,13 @@ public final class MixedReleaseCluster implements AutoCloseable {
 
     /** Starts one member for each build, and blocks until all are ready. Skips the calling test if the last release is missing. */
     public static MixedReleaseCluster start(Path directory, Build... builds) throws IOException {
-        MixedReleaseCluster mixed = new MixedReleaseCluster(directory, List.of(builds));
+        return start(directory, Map.of(), builds);
+    }
+
+    /** The same with other values for some environment variables. */
+    public static MixedReleaseCluster start(Path directory, Map<String, String> environment, Build... builds)
+            throws IOException {
+        MixedReleaseCluster mixed = new MixedReleaseCluster(directory, environment, List.of(builds));
         try {
             for (int i = 0; i < builds.length; i++) {
                 assertRuns(mixed.cluster.member(i + 1), builds[i]);
@@ -94,6 +103,7 @@ public final class MixedReleaseCluster implements AutoCloseable {
                 .orElseThrow()
                 .substring(NAME_FLAG.length());
         Map<String, String> variables = new HashMap<>(PackagedServer.variables());
+        variables.putAll(environment);
         variables.put(
                 HOME_VARIABLE,
                 homes.computeIfAbsent(name, added -> Build.CURRENT.home()).toString());

@@ -31,10 +31,14 @@ final class LargeRequests {
             new Shape(new ManyKeys("k/c/" + "x".repeat(1_000) + "/"), 40_000, 0),
             new Shape(new ManyKeys("k/d/"), 10_000, 12_000),
             new Shape(new ManyKeys("k/e/"), 150, 1_000_000));
-    private static final ManyKeys ALL = new ManyKeys("k/");
+    static final ManyKeys ALL = new ManyKeys("k/");
     private static final List<String> KINDS = List.of(
-            "put", "put", "put", "delete", "delete", "revoke", "range", "range", "txn", "watch", "watch", "compact");
+            "put", "put", "put", "delete", "delete", "revoke", "range", "range", "txn", "watch", "watch", "compact",
+            "fill");
     private static final int WATCHES_MAX = 3;
+
+    /** An outcome: a request was refused because a member might not be able to apply it. */
+    static final String OLDER_RELEASE = "refused for an older release";
 
     private final GrpcClient client;
     private final Random random;
@@ -54,7 +58,12 @@ final class LargeRequests {
                     send(kind, outcomes);
                     outcomes.accept(kind + ": OK");
                 } catch (StatusRuntimeException | UncheckedExecutionException failure) {
-                    outcomes.accept(kind + ": " + Status.fromThrowable(failure).getCode());
+                    Status status = Status.fromThrowable(failure);
+                    String reason = String.valueOf(status.getDescription());
+                    outcomes.accept(
+                            reason.contains("older release") || reason.contains("is upgraded")
+                                    ? OLDER_RELEASE
+                                    : kind + ": " + status.getCode());
                 }
             }
         }
@@ -63,6 +72,7 @@ final class LargeRequests {
     private void send(String kind, Consumer<String> outcomes) {
         switch (kind) {
             case "put" -> put();
+            case "fill" -> SmallHeaps.fill(client, random);
             case "delete" ->
                 client.kv()
                         .deleteRange(anyKeys()

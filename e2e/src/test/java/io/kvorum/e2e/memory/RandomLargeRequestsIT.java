@@ -2,73 +2,147 @@ package io.kvorum.e2e.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.e2e.GrpcClient;
-import io.kvorum.server.process.ChosenParts;
+import io.kvorum.e2e.cluster.Clusters;
+import io.kvorum.e2e.cluster.MixedReleaseCluster;
+import io.kvorum.e2e.cluster.MixedReleaseCluster.Build;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
+import io.kvorum.testing.TestMember;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Parallel large requests and kills never exhaust a heap of 256 MiB. {@code kvorum.large.kills} sets the length: a kill follows every 40 s
- * on average.
+ * Parallel large requests and kills never exhaust a small heap, although the state keeps reaching its memory limit. {@code
+ * kvorum.large.kills} sets the length: a kill follows every 40 s on average.
  */
+@Timeout(7_200)
 final class RandomLargeRequestsIT {
     private static final long SEED = Long.getLong("kvorum.large.seed", 1);
     private static final int KILLS = Integer.getInteger("kvorum.large.kills", 1);
     private static final int CLIENTS = 4;
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final String[] OUT_OF_MEMORY = {"OutOfMemoryError", "OutOfDirectMemoryError"};
 
-    @ParameterizedTest
-    @ValueSource(strings = {"mapdb", "rocksdb"})
-    @Timeout(7_200)
-    void theMemberServesAndRestarts(String storage, @TempDir Path directory) {
-        List<String> flags = new ArrayList<>(List.of("--storage=" + storage, "--quota-backend-bytes=8589934592"));
-        if (storage.equals("rocksdb")) {
-            flags.add("--plugin-dir="
-                    + ChosenParts.pluginFolder("storage", storage).orElseThrow());
-        }
-        Random random = new Random(SEED);
-        Map<String, Integer> outcomes = new ConcurrentSkipListMap<>();
+    private final Random random = new Random(SEED);
+    private final Map<String, Integer> outcomes = new ConcurrentSkipListMap<>();
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest(name = "{0} with {1} MiB")
+    @CsvSource({"mapdb, 128", "rocksdb, 256"})
+    void theMemberServesAndRestarts(String storage, int heapMebibytes) {
         for (int start = 0; start <= KILLS; start++) {
-            try (ServerProcess server = ServerProcess.in(directory, flags.toArray(String[]::new))
-                            .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(256))
+            try (ServerProcess server = ServerProcess.in(directory, SmallHeaps.flags(storage))
+                            .variable("KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(heapMebibytes))
                             .start();
                     GrpcClient client = new GrpcClient(server.endpoint())) {
                 client.get("serving");
-                if (start < KILLS) {
-                    loadAndKill(server, random, outcomes);
-                    System.out.println(storage + " after " + (start + 1) + " kills: " + outcomes);
+                if (start == 0) {
+                    SmallHeaps.fill(client, random);
                 }
+                if (start < KILLS) {
+                    boolean survived = loadAndKill(List.of(server.endpoint()), server::isAlive, server::kill);
+                    assertThat(survived).as(server::log).isTrue();
+                } else {
+                    SmallHeaps.emptyAndWrite(client, LargeRequests.ALL);
+                }
+                assertThat(server.log()).doesNotContain(OUT_OF_MEMORY);
             }
         }
         assertThat(outcomes).containsKeys("put: OK", "delete: OK");
     }
 
-    private static void loadAndKill(ServerProcess server, Random random, Map<String, Integer> outcomes) {
+    /** The last release may run out of memory, which it is known to do when it compacts a full store. */
+    @Test
+    void aMemberOfTheLastReleaseRestrictsNothing() throws IOException {
+        Map<String, String> environment = Map.of(
+                "KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(256), "KVORUM_QUOTA_BACKEND_BYTES", "8589934592");
+        try (MixedReleaseCluster mixed =
+                MixedReleaseCluster.start(directory, environment, Build.CURRENT, Build.CURRENT, Build.LAST_RELEASE)) {
+            List<TestMember> current = mixed.cluster().members().subList(0, 2);
+            TestMember last = mixed.cluster().member(3);
+            SmallHeaps.fill(Clusters.client(current.get(0)), random);
+            for (int kill = 0; kill < KILLS; kill++) {
+                TestMember victim = current.get(kill % 2);
+                boolean survived = loadAndKill(
+                        current.stream().map(TestMember::endpoint).toList(),
+                        () -> current.stream().allMatch(TestMember::isRunning),
+                        victim::kill);
+                current.forEach(member -> assertThat(member.log()).doesNotContain(OUT_OF_MEMORY));
+                assertThat(survived)
+                        .as(() -> current.get(0).log() + current.get(1).log())
+                        .isTrue();
+                victim.start();
+            }
+            GrpcClient client = Clusters.client(current.get(KILLS % 2));
+            SmallHeaps.emptyAndWrite(client, LargeRequests.ALL);
+
+            long revision = client.put("last", "");
+            Await.until(
+                    TIMEOUT,
+                    last::log,
+                    () -> mixed.cluster().members().stream()
+                            .filter(TestMember::isRunning)
+                            .allMatch(member -> member.status()
+                                    .filter(status -> status.getHeader().getRevision() >= revision)
+                                    .isPresent()));
+            assertThat(mixed.cluster().members().stream()
+                            .filter(TestMember::isRunning)
+                            .map(member -> hash(member, revision))
+                            .distinct())
+                    .hasSize(1);
+            assertThat(current).allMatch(TestMember::isRunning);
+            if (!last.isRunning()) {
+                assertThat(last.log()).containsAnyOf(OUT_OF_MEMORY);
+            }
+        }
+        assertThat(outcomes).containsKeys("put: OK", "delete: OK").doesNotContainKey(LargeRequests.OLDER_RELEASE);
+    }
+
+    private static int hash(TestMember member, long revision) {
+        return Clusters.client(member)
+                .maintenance()
+                .withDeadlineAfter(TIMEOUT)
+                .hashKV(HashKVRequest.newBuilder().setRevision(revision).build())
+                .getHash();
+    }
+
+    /** Returns whether the members were alive until the kill. */
+    private boolean loadAndKill(List<String> endpoints, BooleanSupplier alive, Runnable kill) {
         AtomicBoolean running = new AtomicBoolean(true);
         List<CompletableFuture<Void>> clients = IntStream.range(0, CLIENTS)
-                .mapToObj(number -> new LargeRequests(server.endpoint(), random.nextLong()))
+                .mapToObj(number -> new LargeRequests(endpoints.get(number % endpoints.size()), random.nextLong()))
                 .map(requests -> CompletableFuture.runAsync(
                         () -> requests.sendWhile(running::get, outcome -> outcomes.merge(outcome, 1, Integer::sum)),
                         task -> new Thread(task).start()))
                 .toList();
-        boolean exited = Await.holdsWithin(Duration.ofSeconds(20 + random.nextInt(41)), () -> !server.isAlive());
+        Await.holdsWithin(Duration.ofSeconds(20 + random.nextInt(41)), () -> !alive.getAsBoolean());
+        // A full store refuses most puts, until a deletion and a compaction have happened to make room.
+        Await.holdsWithin(
+                TIMEOUT,
+                () -> !alive.getAsBoolean() || (outcomes.containsKey("put: OK") && outcomes.containsKey("delete: OK")));
+        boolean survived = alive.getAsBoolean();
         running.set(false);
-        server.kill();
+        kill.run();
         clients.forEach(CompletableFuture::join);
-        assertThat(exited).as(server::log).isFalse();
-        assertThat(server.log()).doesNotContain("OutOfMemoryError", "OutOfDirectMemoryError");
+        System.out.println("after a kill: " + outcomes);
+        return survived;
     }
 }

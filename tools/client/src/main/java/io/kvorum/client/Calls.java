@@ -220,7 +220,7 @@ final class Calls {
             metadata.put("token", token);
         }
         if (!name.isEmpty()) {
-            metadata.put(RequestIds.HEADER, name);
+            metadata.put(RequestIds.HEADER, RequestIds.headerValue(name));
         }
         return metadata;
     }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -99,12 +100,19 @@ final class ClientTls implements Dial.Tls {
                 (SSLSocket) context().getSocketFactory().createSocket(socket, expected, endpoint.port(), true);
         SSLParameters parameters = transport.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
+        if (expected.matches("[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?")) {
+            // HTTP/2 requires SNI, and the JDK omits it for a name without a dot.
+            parameters.setServerNames(List.of(new SNIHostName(expected)));
+        }
         boolean ownCheck = CertificateNames.isRejectedByJdk(expected);
         if (options.verified() && !ownCheck) {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         transport.setSSLParameters(parameters);
         transport.startHandshake();
+        if (transport.getSession().getProtocol().equals("TLSv1.2")) {
+            transport.setEnabledProtocols(new String[0]); // fails a renegotiation, which HTTP/2 forbids
+        }
         if (options.verified() && ownCheck) {
             try {
                 CertificateNames.verify(transport.getSession().getPeerCertificates()[0], expected);

@@ -6,9 +6,11 @@ import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Http2Stream;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Request ids, by which Kvorum recognises a retried write. A member that supports them echoes the id; etcd ignores it. Thread-safe. */
@@ -27,13 +29,20 @@ final class RequestIds {
         return HexFormat.of().formatHex(id);
     }
 
-    /** Whether a caller-supplied id can be sent in a header without encoding. */
+    /** Whether a caller-supplied id is short and printable. */
     static boolean usable(String id) {
         boolean printable = !id.isBlank() && id.length() <= LENGTH_MAX;
         for (int i = 0; i < id.length(); i++) {
             printable &= id.charAt(i) >= ' ' && id.charAt(i) <= '~';
         }
         return printable;
+    }
+
+    /** A header value must not begin or end with a space. Such an id is sent as its hash, because trimming could make two ids equal. */
+    static String headerValue(String id) {
+        return id.equals(id.strip())
+                ? id
+                : UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.US_ASCII)).toString();
     }
 
     /** Records whether a response has echoed the id. */

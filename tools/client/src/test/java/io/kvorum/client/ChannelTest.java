@@ -15,17 +15,13 @@ import io.kvorum.client.http2.Http2Connection;
 import io.kvorum.client.http2.Http2Stream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import javax.net.ServerSocketFactory;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,19 +59,7 @@ final class ChannelTest {
 
     @BeforeAll
     static void createCertificate(@TempDir Path directory) throws Exception {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
-        command.addAll(List.of("-genkeypair -keyalg EC -dname CN=test -keystore keys -storepass secret".split(" ")));
-        assertThat(new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
-        char[] password = "secret".toCharArray();
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(KeyStore.getInstance(directory.resolve("keys").toFile(), password), password);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        secureSockets = context.getServerSocketFactory();
+        secureSockets = SelfSignedSockets.create(directory);
     }
 
     @BeforeEach

@@ -8,9 +8,9 @@ interface FrameListener {
     /** The data is {@code count} bytes at {@code from}; the whole payload, with its padding, counts for flow control. */
     void data(int stream, byte[] payload, int from, int count, boolean endStream) throws IOException;
 
-    void headers(int stream, Map<String, String> headers, boolean endStream);
+    void headers(int stream, Map<String, String> headers, boolean endStream) throws IOException;
 
-    void reset(int stream, int errorCode);
+    void reset(int stream, int errorCode) throws IOException;
 
     /** The last value of each setting in the frame. */
     void settings(Map<Integer, Integer> values) throws IOException;
@@ -20,5 +20,5 @@ interface FrameListener {
 
     void goAway(int lastStream, String debugData);
 
-    void windowUpdate(int stream, int increment);
+    void windowUpdate(int stream, int increment) throws IOException;
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,9 @@ final class FrameOutput {
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<ControlFrame> waiting = new ArrayDeque<>();
 
-    /** @param onWrite runs under the output lock just before this frame is written, so that no other frame is written in between */
+    /** @param onWrite runs under the output lock just before this frame is written, and returns whether it is still wanted */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record ControlFrame(byte[] bytes, @Nullable Runnable onWrite) {}
+    private record ControlFrame(byte[] bytes, @Nullable BooleanSupplier onWrite) {}
 
     FrameOutput(OutputStream socket) {
         out = new BufferedOutputStream(socket, 2 * Frames.DEFAULT_FRAME);
@@ -81,10 +82,17 @@ final class FrameOutput {
      * acknowledgement, and the new ones from then on (RFC 9113, section 6.5.3).
      */
     void acknowledgeSettings(Runnable apply) throws IOException {
-        control(Frames.SETTINGS, Frames.ACK, 0, new byte[0], apply);
+        control(Frames.SETTINGS, Frames.ACK, 0, new byte[0], new BooleanSupplier() {
+            @Override
+            public boolean getAsBoolean() {
+                apply.run();
+                return true;
+            }
+        });
     }
 
-    private void control(int type, int flags, int stream, byte[] payload, @Nullable Runnable onWrite)
+    /** Drops the frame if {@code onWrite} returns false when its turn comes. */
+    void control(int type, int flags, int stream, byte[] payload, @Nullable BooleanSupplier onWrite)
             throws IOException {
         byte[] frame = new byte[9 + payload.length];
         frame[2] = (byte) payload.length;
@@ -105,10 +113,9 @@ final class FrameOutput {
         while (anythingWaits() && lock.tryLock()) {
             try {
                 for (ControlFrame frame = take(); frame != null; frame = take()) {
-                    if (frame.onWrite() != null) {
-                        frame.onWrite().run();
+                    if (frame.onWrite() == null || frame.onWrite().getAsBoolean()) {
+                        out.write(frame.bytes());
                     }
-                    out.write(frame.bytes());
                 }
                 out.flush();
             } finally {

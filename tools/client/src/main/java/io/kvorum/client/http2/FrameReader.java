@@ -47,7 +47,7 @@ final class FrameReader {
         if (length >> 16 == TLS_ALERT) {
             throw new IOException("the server uses TLS: write https:// before its address");
         }
-        if (type != Frames.SETTINGS || stream != 0 || length > Frames.DEFAULT_FRAME) {
+        if (type != Frames.SETTINGS || has(Frames.ACK) || stream != 0 || length > Frames.DEFAULT_FRAME) {
             throw new IOException(NOT_HTTP2);
         }
         handle(payload());
@@ -66,7 +66,10 @@ final class FrameReader {
     }
 
     private byte[] payload() throws IOException {
-        require(length <= Frames.DEFAULT_FRAME, "it exceeds the maximum frame size");
+        require(
+                length <= Frames.DEFAULT_FRAME,
+                ProtocolViolation.FRAME_SIZE_ERROR,
+                "it exceeds the maximum frame size");
         byte[] payload = new byte[length];
         in.readFully(payload);
         return payload;
@@ -117,7 +120,10 @@ final class FrameReader {
         for (int at = 0; at < length; at += 6) {
             int name = (payload[at] & 0xff) << 8 | payload[at + 1] & 0xff;
             int value = Frames.number(payload, at + 2);
-            require(isValidSetting(name, value), "a setting is out of range");
+            int error = name == Frames.INITIAL_WINDOW_SIZE
+                    ? ProtocolViolation.FLOW_CONTROL_ERROR
+                    : ProtocolViolation.PROTOCOL_ERROR;
+            require(isValidSetting(name, value), error, "a setting is out of range");
             if (name <= Frames.MAX_FRAME_SIZE) {
                 values.put(name, value);
             }
@@ -181,13 +187,19 @@ final class FrameReader {
 
     private void requireShape(boolean validStream, boolean validLength) throws IOException {
         require(validStream, "its type is not allowed on this stream");
-        require(validLength, "the length is wrong for its type");
+        require(validLength, ProtocolViolation.FRAME_SIZE_ERROR, "the length is wrong for its type");
     }
 
     private void require(boolean valid, String problem) throws IOException {
+        require(valid, ProtocolViolation.PROTOCOL_ERROR, problem);
+    }
+
+    private void require(boolean valid, int errorCode, String problem) throws IOException {
         if (!valid) {
-            throw new IOException("the server sent an invalid HTTP/2 frame (type " + type + ", stream " + stream + ", "
-                    + length + " bytes): " + problem);
+            throw new ProtocolViolation(
+                    errorCode,
+                    "the server sent an invalid HTTP/2 frame (type " + type + ", stream " + stream + ", " + length
+                            + " bytes): " + problem);
         }
     }
 }

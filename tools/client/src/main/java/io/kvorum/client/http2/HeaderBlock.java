@@ -4,7 +4,7 @@ import io.kvorum.formats.Huffman;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -12,12 +12,24 @@ import java.util.Map;
  * headers, so neither direction needs a dynamic table.
  */
 final class HeaderBlock {
-    /** Entries of the static table; those that this client does not read are omitted. */
-    private static final int FIRST_STATUS = 8;
+    /** The names of the static table, from index 1. */
+    private static final String[] NAMES =
+            (":authority :method :method :path :path :scheme :scheme :status :status :status"
+                            + " :status :status :status :status accept-charset accept-encoding accept-language accept-ranges accept"
+                            + " access-control-allow-origin age allow authorization cache-control content-disposition"
+                            + " content-encoding content-language content-length content-location content-range content-type"
+                            + " cookie date etag expect expires from host if-match if-modified-since if-none-match if-range"
+                            + " if-unmodified-since last-modified link location max-forwards proxy-authenticate"
+                            + " proxy-authorization range referer refresh retry-after server set-cookie"
+                            + " strict-transport-security transfer-encoding user-agent vary via www-authenticate")
+                    .split(" ");
 
-    private static final String[] STATUSES = {"200", "204", "206", "304", "400", "404", "500"};
-    private static final int CONTENT_TYPE = 31;
-    private static final int LAST_STATIC_INDEX = 61;
+    /** The values of the static table, from index 1. Those of the later entries are empty. */
+    private static final String[] VALUES =
+            "|GET|POST|/|/index.html|http|https|200|204|206|304|400|404|500||gzip, deflate".split("\\|");
+
+    /** A dynamic table size update to 0. */
+    private static final int NO_TABLE = 0x20;
 
     private static final int METHOD_POST = 0x83;
     private static final int SCHEME_HTTP = 0x86;
@@ -45,7 +57,7 @@ final class HeaderBlock {
     HeaderBlock add(String name, String value) {
         bytes.write(NEVER_INDEXED);
         text(name);
-        text(value);
+        text(FieldSyntax.escaped(value));
         return this;
     }
 
@@ -68,10 +80,21 @@ final class HeaderBlock {
         return bytes.toByteArray();
     }
 
-    /** Decodes a block from the server. If a name is repeated, the last value wins. */
+    /**
+     * Prepares the first block of a connection. A server that lowers its table size below the client's expects an update (RFC 7541,
+     * section 4.2), and no later setting can be lower than 0.
+     */
+    static byte[] withEmptyTable(byte[] block) {
+        byte[] first = new byte[1 + block.length];
+        first[0] = NO_TABLE;
+        System.arraycopy(block, 0, first, 1, block.length);
+        return first;
+    }
+
+    /** Decodes a block from the server, in its order. If a name is repeated, the last value wins. */
     static Map<String, String> read(byte[] block) throws IOException {
         Reader reader = new Reader(block);
-        Map<String, String> headers = new HashMap<>();
+        Map<String, String> headers = new LinkedHashMap<>();
         while (reader.at < block.length) {
             reader.header(headers);
         }
@@ -79,7 +102,7 @@ final class HeaderBlock {
     }
 
     private static final class Reader {
-        private static final String TRUNCATED = "invalid HPACK block: a header is truncated";
+        private static final String TRUNCATED = "a header is truncated";
 
         private final byte[] block;
         private int at;
@@ -95,39 +118,38 @@ final class HeaderBlock {
             anyHeader |= !sizeUpdate;
             if ((first & 0x80) != 0) {
                 int known = number(7);
-                if (known == 0 || known > LAST_STATIC_INDEX) {
-                    throw new IOException("invalid HPACK block: an index is outside the static table");
+                if (known == 0 || known > NAMES.length) {
+                    throw invalid("an index is outside the static table");
                 }
-                if (known >= FIRST_STATUS && known < FIRST_STATUS + STATUSES.length) {
-                    headers.put(":status", STATUSES[known - FIRST_STATUS]);
-                } else if (known == CONTENT_TYPE) {
-                    headers.put("content-type", "");
-                }
+                put(headers, NAMES[known - 1], known <= VALUES.length ? VALUES[known - 1] : "");
             } else if (sizeUpdate) {
                 if (number(5) != 0 || anyHeader) {
-                    throw new IOException("invalid HPACK block: a table size update is misplaced or larger than 0");
+                    throw invalid("a table size update is misplaced or larger than 0");
                 }
             } else {
                 int name = number((first & 0x40) != 0 ? 6 : 4);
-                if (name > LAST_STATIC_INDEX) {
-                    throw new IOException("invalid HPACK block: a name index is outside the static table");
+                if (name > NAMES.length) {
+                    throw invalid("a name index is outside the static table");
                 }
-                headers.put(name == 0 ? text() : known(name), text());
+                put(headers, name == 0 ? text() : NAMES[name - 1], text());
             }
         }
 
-        private static String known(int name) {
-            if (name == CONTENT_TYPE) {
-                return "content-type";
+        private static void put(Map<String, String> headers, String name, String value) {
+            if (headers.put(name, value) != null && name.startsWith(":")) {
+                headers.put(FieldSyntax.REPEATED_PSEUDO_HEADER, name);
             }
-            return name >= FIRST_STATUS && name < FIRST_STATUS + STATUSES.length ? ":status" : "";
+        }
+
+        private static ProtocolViolation invalid(String problem) {
+            return new ProtocolViolation(ProtocolViolation.COMPRESSION_ERROR, "invalid HPACK block: " + problem);
         }
 
         private String text() throws IOException {
             boolean huffman = at < block.length && (block[at] & 0x80) != 0;
             int length = number(7);
             if (length > block.length - at) {
-                throw new IOException(TRUNCATED);
+                throw invalid(TRUNCATED);
             }
             int from = at;
             at += length;
@@ -137,8 +159,8 @@ final class HeaderBlock {
         private String huffmanText(int from, int length) throws IOException {
             try {
                 return Huffman.decode(block, from, length, StandardCharsets.UTF_8);
-            } catch (IllegalArgumentException invalid) {
-                throw new IOException("invalid HPACK block: " + invalid.getMessage(), invalid);
+            } catch (IllegalArgumentException code) {
+                throw invalid(String.valueOf(code.getMessage()));
             }
         }
 
@@ -156,12 +178,12 @@ final class HeaderBlock {
                     return number;
                 }
             }
-            throw new IOException("invalid HPACK block: an integer is too large");
+            throw invalid("an integer is too large");
         }
 
         private int next() throws IOException {
             if (at == block.length) {
-                throw new IOException(TRUNCATED);
+                throw invalid(TRUNCATED);
             }
             return block[at++];
         }

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class Http2Connection implements AutoCloseable {
 
     private volatile long lastPingAt;
     private final AtomicBoolean pingedTooOften = new AtomicBoolean();
+    private final AtomicBoolean goAwaySent = new AtomicBoolean();
 
     /**
      * Sends the connection preface and waits for the server's, so no request has been sent if this fails.
@@ -131,7 +133,7 @@ public final class Http2Connection implements AutoCloseable {
             try {
                 stream = streams.register(this, deadline);
                 if (stream != null) {
-                    writeHeaders(stream.id, block);
+                    writeHeaders(stream.id, stream.id == 1 ? HeaderBlock.withEmptyTable(block) : block);
                 }
             } finally {
                 out.end();
@@ -190,10 +192,15 @@ public final class Http2Connection implements AutoCloseable {
         fail("the connection to " + name + " was lost: " + Failures.reason(reason), reason);
     }
 
-    /** Sends a control frame whose payload is one 32-bit value: RST_STREAM or WINDOW_UPDATE. */
-    void control(int type, int stream, int value) {
+    /** Reopens a stream's receive window. The frame may have to wait, and must not be sent on a closed stream. */
+    void returnWindow(Http2Stream stream, int bytes) {
         try {
-            out.control(type, 0, stream, Frames.bytes(value));
+            out.control(Frames.WINDOW_UPDATE, 0, stream.id, Frames.bytes(bytes), new BooleanSupplier() {
+                @Override
+                public boolean getAsBoolean() {
+                    return streams.isReceiving(stream);
+                }
+            });
         } catch (IOException lost) {
             lost(lost);
         }
@@ -206,27 +213,37 @@ public final class Http2Connection implements AutoCloseable {
 
         @Override
         public void data(int stream, byte[] payload, int from, int count, boolean endStream) throws IOException {
-            streams.data(stream, payload, from, count, payload.length, endStream);
+            Http2Stream receiver = streams.data(stream, payload, from, count, payload.length, endStream);
+            if (receiver != null && count == 0) {
+                receiver.returnWindow(); // no caller reads padding
+            }
             // Each stream has its own window, so one that is read slowly does not block the others.
             unreturned += payload.length;
             if (unreturned > Http2Stream.WINDOW) {
-                control(Frames.WINDOW_UPDATE, 0, unreturned);
+                out.control(Frames.WINDOW_UPDATE, 0, 0, Frames.bytes(unreturned));
                 unreturned = 0;
             }
         }
 
         @Override
-        public void headers(int stream, Map<String, String> headers, boolean endStream) {
+        public void headers(int stream, Map<String, String> headers, boolean endStream) throws IOException {
             streams.headers(stream, headers, endStream);
         }
 
         @Override
-        public void reset(int stream, int errorCode) {
+        public void reset(int stream, int errorCode) throws IOException {
             streams.reset(stream, errorCode);
         }
 
         @Override
         public void settings(Map<Integer, Integer> values) throws IOException {
+            if (values.getOrDefault(Frames.ENABLE_PUSH, 0) != 0) {
+                throw new ProtocolViolation(ProtocolViolation.PROTOCOL_ERROR, "the server set SETTINGS_ENABLE_PUSH");
+            }
+            Integer window = values.get(Frames.INITIAL_WINDOW_SIZE);
+            if (window != null) {
+                streams.checkInitialWindow(window);
+            }
             out.acknowledgeSettings(new Runnable() {
                 @Override
                 public void run() {
@@ -249,7 +266,7 @@ public final class Http2Connection implements AutoCloseable {
         }
 
         @Override
-        public void windowUpdate(int stream, int increment) {
+        public void windowUpdate(int stream, int increment) throws IOException {
             streams.window(stream, increment);
         }
     }
@@ -257,16 +274,33 @@ public final class Http2Connection implements AutoCloseable {
     /** Stops new calls, as after GOAWAY. The server has not processed the streams above {@code last}. */
     void leave(int last, String reason) {
         if (streams.leave(last, reason)) {
-            closeSocket();
+            closeSocket(ProtocolViolation.NO_ERROR);
         }
     }
 
     void forget(Http2Stream stream) {
-        if (streams.remove(stream)) {
-            control(Frames.RESET, stream.id, Frames.CANCEL);
+        if (!streams.removeIfClosed(stream)) {
+            reset(stream);
         }
         if (streams.done()) {
-            closeSocket();
+            closeSocket(ProtocolViolation.NO_ERROR);
+        }
+    }
+
+    /** Frees the slot and writes RST_STREAM under one lock, so that the server reads it before the HEADERS that reuse the slot. */
+    private void reset(Http2Stream stream) {
+        try {
+            out.begin();
+            try {
+                if (streams.remove(stream)) {
+                    out.frame(Frames.RESET, 0, stream.id, Frames.bytes(stream.resetCode), 0, 4);
+                    out.flush();
+                }
+            } finally {
+                out.end();
+            }
+        } catch (IOException lost) {
+            lost(lost);
         }
     }
 
@@ -316,10 +350,19 @@ public final class Http2Connection implements AutoCloseable {
 
     private void fail(String reason, @Nullable Throwable cause) {
         streams.failAll(reason, cause);
-        closeSocket();
+        closeSocket(cause instanceof ProtocolViolation violation ? violation.errorCode : ProtocolViolation.NO_ERROR);
     }
 
-    private void closeSocket() {
+    private void closeSocket(int errorCode) {
+        try {
+            if (!goAwaySent.getAndSet(true)) {
+                byte[] payload = new byte[8]; // the last stream is 0, because a server opens none
+                payload[7] = (byte) errorCode;
+                out.control(Frames.GO_AWAY, 0, 0, payload);
+            }
+        } catch (IOException lost) {
+            // GOAWAY only tells the server why the connection ends.
+        }
         try (wire) {
             socket.close();
         } catch (IOException closed) {

@@ -37,11 +37,17 @@ public final class Http2Stream implements AutoCloseable {
     /** Signalled when the sender may be able to continue. */
     final Condition writable;
 
-    /** Whether the response was not gRPC; the server may still be sending it. */
+    /** Whether the response was malformed or not gRPC; the server may still be sending it. */
     private boolean rejected;
 
-    /** Whether the client has sent END_STREAM, or the server has reset the stream. */
+    /** The error code of RST_STREAM, if the client has to send one. */
+    int resetCode = Frames.CANCEL;
+
+    boolean resetByServer;
+
+    /** Whether the client has sent END_STREAM. */
     boolean requestsEnded;
+
     /** Whether the server may have received a complete request. */
     boolean asked;
 
@@ -50,6 +56,7 @@ public final class Http2Stream implements AutoCloseable {
     private int end;
     private int taken;
     private int unread;
+    private long contentBytes;
     private @Nullable Map<String, String> initialHeaders;
     private Map<String, String> lastHeaders = Map.of();
     private boolean ended;
@@ -76,12 +83,14 @@ public final class Http2Stream implements AutoCloseable {
 
     /** Whether the server still counts the stream as open, in either direction. The caller must hold the table's lock. */
     boolean needsReset() {
-        return !isFinished() || rejected || (ended && !requestsEnded);
+        return !resetByServer && !(ended && requestsEnded) && (failure == null || rejected);
     }
 
     /** Buffers the content of a DATA frame; false if it exceeds the window. The caller must hold the table's lock. */
     boolean data(byte[] payload, int from, int count, int whole) {
-        if (initialHeaders == null) {
+        if (ended) {
+            resetCode = ProtocolViolation.STREAM_CLOSED;
+        } else if (initialHeaders == null) {
             reject(CallStatus.notGrpc(streams.name, Map.of()));
         }
         if (isFinished()) {
@@ -102,26 +111,40 @@ public final class Http2Stream implements AutoCloseable {
         }
         System.arraycopy(payload, from, received, end, count);
         end += count;
+        contentBytes += count;
         taken += whole - count;
         changed.signalAll();
         return true;
     }
 
     /** The caller must hold the table's lock. */
-    void headers(Map<String, String> headers) {
+    void headers(Map<String, String> headers, boolean endStream) {
         if (ended) {
+            resetCode = ProtocolViolation.STREAM_CLOSED;
             return;
         }
-        if (initialHeaders == null) {
-            if (CallStatus.isInformational(headers)) {
-                return;
-            }
-            initialHeaders = headers;
-            if (!CallStatus.isGrpc(headers)) {
-                reject(CallStatus.notGrpc(streams.name, headers));
+        boolean trailers = initialHeaders != null;
+        if (trailers || !CallStatus.isInformational(headers)) {
+            lastHeaders = headers;
+            if (!trailers) {
+                initialHeaders = headers;
+                if (!CallStatus.isGrpc(headers)) {
+                    reject(CallStatus.notGrpc(streams.name, headers));
+                }
             }
         }
-        lastHeaders = headers;
+        String problem = FieldSyntax.problem(headers, trailers, endStream);
+        if (problem != null) {
+            rejectAsMalformed(problem);
+        }
+    }
+
+    private void rejectAsMalformed(String problem) {
+        if (!isFinished()) {
+            resetCode = ProtocolViolation.PROTOCOL_ERROR;
+            String text = streams.name + " sent a malformed response: " + problem + "; check any proxy at this address";
+            reject(new EtcdException(StatusCode.INTERNAL, text, Retry.UNKNOWN_OUTCOME, null));
+        }
     }
 
     private void reject(EtcdException reason) {
@@ -138,6 +161,10 @@ public final class Http2Stream implements AutoCloseable {
 
     /** Records that the server has ended the stream. The caller must hold the table's lock. */
     void end() {
+        String announced = initialHeaders == null ? null : initialHeaders.get("content-length");
+        if (announced != null && !announced.matches("0*" + contentBytes)) {
+            rejectAsMalformed("its length differs from its content-length");
+        }
         ended = true;
         signalEnd();
     }
@@ -301,7 +328,7 @@ public final class Http2Stream implements AutoCloseable {
     /** Waits for data and copies up to {@code most} bytes. Returns the number of bytes copied, or -1 at the end of the stream. */
     private int take(byte[] target, int from, int most, Deadline deadline) {
         int count;
-        int windowIncrement = 0;
+        boolean windowDue;
         streams.lock.lock();
         try {
             while (start == end && !isFinished()) {
@@ -314,18 +341,31 @@ public final class Http2Stream implements AutoCloseable {
             System.arraycopy(received, start, target, from, count);
             start += count;
             taken += count;
-            if (taken > WINDOW / 2 && !isFinished()) {
-                windowIncrement = taken;
-                unread -= taken;
-                taken = 0;
-            }
+            windowDue = taken > WINDOW / 2;
         } finally {
             streams.lock.unlock();
         }
-        if (windowIncrement > 0) {
-            connection.control(Frames.WINDOW_UPDATE, id, windowIncrement);
+        if (windowDue) {
+            returnWindow();
         }
         return count;
+    }
+
+    /** Lets the server send more, once half of the window has been consumed. */
+    void returnWindow() {
+        int increment;
+        streams.lock.lock();
+        try {
+            if (taken <= WINDOW / 2 || isFinished()) {
+                return;
+            }
+            increment = taken;
+            unread -= taken;
+            taken = 0;
+        } finally {
+            streams.lock.unlock();
+        }
+        connection.returnWindow(this, increment);
     }
 
     private void throwError() {

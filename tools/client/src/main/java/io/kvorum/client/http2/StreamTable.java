@@ -3,7 +3,6 @@ package io.kvorum.client.http2;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.formats.Frames;
-import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -37,6 +36,13 @@ final class StreamTable {
 
     private long connectionWindow = Frames.DEFAULT_WINDOW;
     private int initialWindow = Frames.DEFAULT_WINDOW;
+
+    /** The initial window in the server's latest SETTINGS frame, which may not have been acknowledged yet. */
+    private int announcedWindow = Frames.DEFAULT_WINDOW;
+
+    /** No stream's {@link Http2Stream#windowChange} is larger. */
+    private long windowChangeMax;
+
     private int streamsMax = Integer.MAX_VALUE;
     private int lastId = -1;
 
@@ -189,15 +195,52 @@ final class StreamTable {
         }
     }
 
-    void window(int id, int increment) {
+    /** The streams are searched only if one may overflow. */
+    void checkInitialWindow(int window) throws ProtocolViolation {
         lock.lock();
         try {
-            Http2Stream stream = streams.get(id);
+            announcedWindow = window;
+            if (window + windowChangeMax > Integer.MAX_VALUE) {
+                windowChangeMax = 0;
+                for (Http2Stream stream : streams.values()) {
+                    windowChangeMax = Math.max(windowChangeMax, stream.isFinished() ? 0 : stream.windowChange);
+                }
+                checkWindow(window + windowChangeMax);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static void checkWindow(long window) throws ProtocolViolation {
+        if (window > Integer.MAX_VALUE) {
+            throw new ProtocolViolation(
+                    ProtocolViolation.FLOW_CONTROL_ERROR, "the server raised a flow-control window above its maximum");
+        }
+    }
+
+    /** The stream that a frame refers to; null if the caller has closed it. */
+    private @Nullable Http2Stream find(int id) throws ProtocolViolation {
+        if (id > lastId || id % 2 == 0) {
+            throw new ProtocolViolation(
+                    ProtocolViolation.PROTOCOL_ERROR,
+                    "the server sent a frame on stream " + id + ", which was never opened");
+        }
+        return streams.get(id);
+    }
+
+    void window(int id, int increment) throws ProtocolViolation {
+        lock.lock();
+        try {
+            Http2Stream stream = id == 0 ? null : find(id);
             if (id == 0) {
+                checkWindow(connectionWindow + increment);
                 connectionWindow += increment;
                 wakeNextSender();
-            } else if (stream != null) {
+            } else if (stream != null && !stream.isFinished()) {
+                checkWindow(announcedWindow + stream.windowChange + increment);
                 stream.windowChange += increment;
+                windowChangeMax = Math.max(windowChangeMax, stream.windowChange);
                 stream.writable.signalAll();
             }
         } finally {
@@ -205,12 +248,12 @@ final class StreamTable {
         }
     }
 
-    void headers(int id, Map<String, String> headers, boolean last) {
+    void headers(int id, Map<String, String> headers, boolean last) throws ProtocolViolation {
         lock.lock();
         try {
-            Http2Stream stream = streams.get(id);
+            Http2Stream stream = find(id);
             if (stream != null) {
-                stream.headers(headers);
+                stream.headers(headers, last);
                 if (last) {
                     stream.end();
                 }
@@ -220,29 +263,43 @@ final class StreamTable {
         }
     }
 
-    void data(int id, byte[] payload, int from, int count, int whole, boolean last) throws IOException {
+    /** Returns the stream that has received the data; null if the caller has closed it. */
+    @Nullable
+    Http2Stream data(int id, byte[] payload, int from, int count, int whole, boolean last) throws ProtocolViolation {
         lock.lock();
         try {
-            Http2Stream stream = streams.get(id);
+            Http2Stream stream = find(id);
             if (stream != null) {
                 if (!stream.data(payload, from, count, whole)) {
-                    throw new IOException("the server exceeded the flow-control window");
+                    throw new ProtocolViolation(
+                            ProtocolViolation.FLOW_CONTROL_ERROR, "the server exceeded the flow-control window");
                 }
                 if (last) {
                     stream.end();
                 }
             }
+            return stream;
         } finally {
             lock.unlock();
         }
     }
 
-    void reset(int id, int reason) {
+    /** Whether more of the response is expected. */
+    boolean isReceiving(Http2Stream stream) {
         lock.lock();
         try {
-            Http2Stream stream = streams.get(id);
+            return !stream.isFinished();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void reset(int id, int reason) throws ProtocolViolation {
+        lock.lock();
+        try {
+            Http2Stream stream = find(id);
             if (stream != null) {
-                stream.requestsEnded = true;
+                stream.resetByServer = true;
                 if (reason == Frames.CANCEL && stream.callDeadline.passed()) {
                     // Servers cancel a call at its deadline, and that frame can arrive before the waiting caller wakes
                     // up.
@@ -279,8 +336,18 @@ final class StreamTable {
         }
     }
 
+    /** Removes a stream that the caller no longer needs, unless it must be reset; false if it must. */
+    boolean removeIfClosed(Http2Stream stream) {
+        lock.lock();
+        try {
+            return !(streams.containsKey(stream.id) && stream.needsReset()) && !remove(stream);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
-     * Removes a stream that the caller no longer needs.
+     * Removes a stream that the caller no longer needs. If it may have to be reset, the caller must hold the output lock.
      *
      * @return whether the stream must be reset, because the server still considers it open
      */

@@ -179,7 +179,8 @@ class FlowControlTest {
     /** The reset is handled before the caller looks at its deadline, as when the caller's thread wakes up late. */
     @ParameterizedTest
     @CsvSource({"-PT1S, 8, DEADLINE_EXCEEDED", "PT1H, 8, UNAVAILABLE", "-PT1S, 2, UNAVAILABLE"})
-    void aCallThatTheServerCancelsAtItsDeadlineHasTimedOut(Duration left, int errorCode, StatusCode expected) {
+    void aCallThatTheServerCancelsAtItsDeadlineHasTimedOut(Duration left, int errorCode, StatusCode expected)
+            throws IOException {
         StreamTable streams = new StreamTable("server", client);
         Deadline deadline = Deadline.in(left);
         Http2Stream stream = Objects.requireNonNull(streams.register(connection, deadline));

@@ -106,7 +106,7 @@ final class NettyReference {
         @Override
         public void onHeadersRead(
                 ChannelHandlerContext context, int stream, Http2Headers headers, int padding, boolean end) {
-            listener.headers(stream, toMap(headers), end);
+            deliver(() -> listener.headers(stream, toMap(headers), end));
         }
 
         @Override
@@ -119,12 +119,12 @@ final class NettyReference {
                 boolean exclusive,
                 int padding,
                 boolean end) {
-            listener.headers(stream, toMap(headers), end);
+            deliver(() -> listener.headers(stream, toMap(headers), end));
         }
 
         @Override
         public void onRstStreamRead(ChannelHandlerContext context, int stream, long errorCode) {
-            listener.reset(stream, (int) errorCode);
+            deliver(() -> listener.reset(stream, (int) errorCode));
         }
 
         @Override
@@ -146,7 +146,7 @@ final class NettyReference {
 
         @Override
         public void onWindowUpdateRead(ChannelHandlerContext context, int stream, int increment) {
-            listener.windowUpdate(stream, increment);
+            deliver(() -> listener.windowUpdate(stream, increment));
         }
 
         @Override

@@ -1,14 +1,11 @@
 package io.kvorum.client;
 
-import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.Retry;
-import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,24 +42,19 @@ final class Attempts {
         return calls.memberCount() - refusing.size() - triedInRound.size() - (isUntried(member) ? 1 : 0);
     }
 
-    /** A timeout before the deadline means that the attempt is late, and still running. */
-    static boolean isRetryable(EtcdException failure, Deadline deadline) {
-        return Remedy.of(failure).isRetry() || failure.status() == StatusCode.DEADLINE_EXCEEDED && !deadline.passed();
-    }
-
     /** Records a failure that is retryable, and returns whether to try again. Backs off at the end of a round. */
     boolean retryAfter(Member member, EtcdException failure, Deadline deadline) {
         int members = calls.memberCount();
         failures++;
-        if (failure.getCause() instanceof SSLException && failure.retry() == Retry.SAFE) {
+        if (Remedy.isRejectedHandshake(failure)) {
             tlsFailure = failure;
         }
-        if (Remedy.of(failure) == Remedy.REFUSED) {
+        if (Remedy.of(failure).isRefusal()) {
             refusing.add(member);
             triedInRound.remove(member);
         } else {
             triedInRound.add(member);
-            worthAnotherRound |= isWorthWaiting(failure);
+            worthAnotherRound |= Remedy.isWorthAnotherRound(failure, persistent);
         }
         if (refusing.size() >= members || deadline.passed()) {
             // The caller of a stream may try again after the failure.
@@ -84,12 +76,5 @@ final class Attempts {
     /** A wrong certificate says more than that another endpoint is unreachable. */
     EtcdException failureToReport(EtcdException last) {
         return tlsFailure != null && last.code().isEmpty() && last.retry() == Retry.SAFE ? tlsFailure : last;
-    }
-
-    /** An election does not mean that the endpoint is unavailable, and certificates do not change within seconds. */
-    private boolean isWorthWaiting(EtcdException failure) {
-        return failure.is(ErrorCode.LEADER_CHANGED)
-                || failure.status() == StatusCode.DEADLINE_EXCEEDED
-                || persistent && !(failure.getCause() instanceof SSLException);
     }
 }

@@ -2,9 +2,7 @@ package io.kvorum.client;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.Retry;
-import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.Member.Traffic;
 import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.background.RenewalClock;
@@ -173,8 +171,8 @@ final class Calls {
                     continue;
                 }
                 boolean unknown = failure.retry() == Retry.UNKNOWN_OUTCOME && repeat != Repeat.ALWAYS;
-                boolean retryable = Attempts.isRetryable(failure, deadline);
-                if (retryable || failure.status() == StatusCode.DEADLINE_EXCEEDED) {
+                boolean retryable = Remedy.isRetryable(failure, deadline);
+                if (Remedy.countsAgainstMember(failure)) {
                     source.member().failed(failure);
                 }
                 if (!retryable || unknown && name.isEmpty()) {
@@ -273,7 +271,7 @@ final class Calls {
                     member.failed(failure);
                 }
                 member.warnIfUnreachable();
-                if (!Attempts.isRetryable(failure, limit) || !attempts.retryAfter(member, failure, limit)) {
+                if (!Remedy.isRetryable(failure, limit) || !attempts.retryAfter(member, failure, limit)) {
                     throw isClosed() ? closedFailure() : attempts.failureToReport(failure);
                 }
             }
@@ -297,12 +295,9 @@ final class Calls {
         }
     }
 
-    /** Whether a stream that failed this way may succeed later or elsewhere. A stopping member may cancel its calls. */
+    /** Whether a stream that failed this way may succeed later or elsewhere. */
     boolean isTransient(EtcdException failure) {
-        Remedy remedy = Remedy.of(failure);
-        boolean interrupted =
-                failure.is(ErrorCode.CONTEXT_CANCELED) && Thread.currentThread().isInterrupted();
-        return remedy.isRetry() || remedy == Remedy.ABANDONED && !interrupted || login.awaitsRotation(failure);
+        return Remedy.isTransient(failure, Thread.currentThread().isInterrupted()) || login.awaitsRotation(failure);
     }
 
     boolean isRepairable(EtcdException failure) {

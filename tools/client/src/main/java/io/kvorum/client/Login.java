@@ -83,7 +83,7 @@ final class Login {
             lateLogins.close();
             return received;
         } catch (EtcdException refusal) {
-            if (!Attempts.isRetryable(refusal, deadline)) {
+            if (!Remedy.isRetryable(refusal, deadline)) {
                 lateLogins.close();
             }
             if (refusal.is(ErrorCode.AUTH_NOT_ENABLED)) {

@@ -1,6 +1,5 @@
 package io.kvorum.client;
 
-import io.kvorum.api.error.ErrorCode;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
 import io.kvorum.client.http2.Endpoint;
@@ -114,12 +113,11 @@ final class Member {
     /** Records a failure that may be specific to this member. */
     void failed(EtcdException failure) {
         Remedy remedy = Remedy.of(failure);
-        boolean cannotServe = remedy == Remedy.OTHER_MEMBER && failure.code().isPresent();
-        markAs(cannotServe || remedy == Remedy.REFUSED || remedy == Remedy.WAIT ? State.UNFIT : State.DOWN);
-        if (failure.is(ErrorCode.NO_SPACE) || failure.is(ErrorCode.CORRUPT)) {
-            postponeProbe(); // it would succeed despite the alarm
+        markAs(remedy.showsUnfitMember() ? State.UNFIT : State.DOWN);
+        if (remedy == Remedy.ALARM) {
+            postponeProbe();
         }
-        if (cannotServe || failure.is(ErrorCode.NOT_SUPPORTED_FOR_LEARNER)) {
+        if (remedy.needsNewConnection()) {
             calls.replaceConnections();
             renewals.replaceConnections();
         }

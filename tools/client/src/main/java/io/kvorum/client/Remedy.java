@@ -2,18 +2,29 @@ package io.kvorum.client;
 
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.Retry;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.http2.Deadline;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 
 /**
  * The retry policy for each error: the one table that calls, streams and recipes follow. Whether a write may be repeated is a separate
  * question, which {@link EtcdException#retry()} answers.
  */
 enum Remedy {
-    /** This member cannot serve now. Try another one, and go on until the deadline. */
+    /** The call has not reached this member. Try another one, and go on until the deadline. */
+    UNREACHED,
+    /** This member responds, but cannot serve now. Try another one, and go on until the deadline. */
     OTHER_MEMBER,
-    /** This member refuses the call until it is promoted or repaired. A call tries each other member once. */
+    /** This member refuses the call. A call tries each other member once. */
     REFUSED,
+    /** As {@link #REFUSED}, until the member is promoted. */
+    LEARNER,
+    /** As {@link #REFUSED}, until an alarm is disarmed. A probe would succeed despite the alarm. */
+    ALARM,
+    /** An election has interrupted the call. Wait and retry, even if the client is not persistent. */
+    ELECTION,
     /** Nothing is wrong with this member. Wait and retry. */
     WAIT,
     /** The call may have been applied. Retry if that does no harm. */
@@ -33,7 +44,7 @@ enum Remedy {
             return of(code.get());
         }
         return switch (failure.status()) {
-            case UNAVAILABLE -> failure.retry() == Retry.SAFE ? OTHER_MEMBER : UNKNOWN_OUTCOME;
+            case UNAVAILABLE -> failure.retry() == Retry.SAFE ? UNREACHED : UNKNOWN_OUTCOME;
             case DEADLINE_EXCEEDED -> ABANDONED;
             case RESOURCE_EXHAUSTED -> isTooLarge(failure.text()) ? FINAL : REFUSED;
             case INVALID_ARGUMENT, OUT_OF_RANGE, NOT_FOUND -> FINAL;
@@ -49,8 +60,11 @@ enum Remedy {
     static Remedy of(ErrorCode code) {
         return switch (code) {
             case NO_LEADER, MEMBER_LAGGING -> OTHER_MEMBER;
-            case NOT_SUPPORTED_FOR_LEARNER, CORRUPT, NOT_CAPABLE, NO_SPACE -> REFUSED;
-            case LEADER_CHANGED, UNHEALTHY, TOO_MANY_REQUESTS, PROPOSAL_DROPPED, NOT_PRIMARY_LESSOR -> WAIT;
+            case NOT_CAPABLE -> REFUSED;
+            case NOT_SUPPORTED_FOR_LEARNER -> LEARNER;
+            case CORRUPT, NO_SPACE -> ALARM;
+            case LEADER_CHANGED -> ELECTION;
+            case UNHEALTHY, TOO_MANY_REQUESTS, PROPOSAL_DROPPED, NOT_PRIMARY_LESSOR -> WAIT;
             case STOPPED,
                     TIMEOUT,
                     TIMEOUT_DUE_TO_LEADER_FAILURE,
@@ -119,6 +133,55 @@ enum Remedy {
 
     /** Whether another attempt of the same call may succeed. */
     boolean isRetry() {
-        return this == OTHER_MEMBER || this == REFUSED || this == WAIT || this == UNKNOWN_OUTCOME;
+        return this == UNREACHED || this == UNKNOWN_OUTCOME || showsUnfitMember();
+    }
+
+    /** Whether the member would refuse the same call again. */
+    boolean isRefusal() {
+        return this == REFUSED || this == LEARNER || this == ALARM;
+    }
+
+    /** Whether the member has responded that it cannot serve, as opposed to being down. */
+    boolean showsUnfitMember() {
+        return this == OTHER_MEMBER || this == ELECTION || this == WAIT || isRefusal();
+    }
+
+    /** Whether the client should connect again, so that a load balancer can choose another member. */
+    boolean needsNewConnection() {
+        return this == OTHER_MEMBER || this == LEARNER;
+    }
+
+    /** A timeout before the call's deadline means that the attempt is late, and still running. */
+    static boolean isRetryable(EtcdException failure, Deadline deadline) {
+        return of(failure).isRetry() || (isTimeout(failure) && !deadline.passed());
+    }
+
+    /** Whether later calls should prefer other members. */
+    static boolean countsAgainstMember(EtcdException failure) {
+        return of(failure).isRetry() || isTimeout(failure);
+    }
+
+    /** Whether a stream may succeed later or elsewhere. A stopping member may cancel its calls, but an interrupt is final. */
+    static boolean isTransient(EtcdException failure, boolean interrupted) {
+        Remedy remedy = of(failure);
+        return remedy.isRetry() || (remedy == ABANDONED && !(interrupted && failure.is(ErrorCode.CONTEXT_CANCELED)));
+    }
+
+    /** Whether a call tries the members again after all have failed. Certificates do not change within seconds. */
+    static boolean isWorthAnotherRound(EtcdException failure, boolean persistent) {
+        return of(failure) == ELECTION || isTimeout(failure) || (persistent && !isTlsFailure(failure));
+    }
+
+    /** Whether TLS has failed before the request was sent. */
+    static boolean isRejectedHandshake(EtcdException failure) {
+        return isTlsFailure(failure) && failure.retry() == Retry.SAFE;
+    }
+
+    private static boolean isTimeout(EtcdException failure) {
+        return failure.status() == StatusCode.DEADLINE_EXCEEDED;
+    }
+
+    private static boolean isTlsFailure(EtcdException failure) {
+        return failure.getCause() instanceof SSLException;
     }
 }

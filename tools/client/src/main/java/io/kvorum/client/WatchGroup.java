@@ -173,7 +173,7 @@ public final class WatchGroup implements AutoCloseable {
     }
 
     private void warnIfRefused(EtcdException failure) {
-        if (Remedy.of(failure) == Remedy.REFUSED && !failure.text().equals(lastRefusal)) {
+        if (Remedy.of(failure).isRefusal() && !failure.text().equals(lastRefusal)) {
             lastRefusal = failure.text();
             calls.warn("a member has refused a watch: " + lastRefusal + "; still trying");
         }

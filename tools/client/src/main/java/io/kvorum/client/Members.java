@@ -12,7 +12,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The members of a cluster, and the client's threads. Thread-safe. */
-final class Members {
+final class Members implements Choice.Progress {
     private static final long KEEPALIVE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final List<Member> all = new ArrayList<>();
@@ -67,12 +67,14 @@ final class Members {
     }
 
     /** How long a call waits for a connection attempt, whose name lookup has no timeout. */
-    Duration connectLimit() {
+    @Override
+    public Duration connectLimit() {
         return connectLimit;
     }
 
     /** If no member is ready, a connection to one more is started at this interval. */
-    Duration slowThreshold() {
+    @Override
+    public Duration slowThreshold() {
         return slowThreshold;
     }
 
@@ -88,12 +90,14 @@ final class Members {
     }
 
     /** Counts the calls of {@link #signal}. */
-    long changes() {
+    @Override
+    public long changes() {
         return changes.get();
     }
 
     /** Waits until {@link #changes} differs from {@code seen}; false at the deadline, or if the client was closed. */
-    boolean awaitChange(long seen, Deadline deadline) {
+    @Override
+    public boolean awaitChange(long seen, Deadline deadline) {
         lock.lock();
         try {
             while (changes.get() == seen && !closed && !deadline.passed()) {
@@ -176,7 +180,8 @@ final class Members {
         return EtcdException.unreached(closeReason, null);
     }
 
-    boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         return closed;
     }
 

@@ -159,11 +159,14 @@ final class AnswerHeaders {
         return longer.toByteArray();
     }
 
-    /** Percent-encodes the bytes that are not printable ASCII, as {@code grpc-message} requires. */
+    /** Percent-encodes the bytes that are not printable ASCII, as {@code grpc-message} requires, and spaces at either end, which HTTP/2 forbids. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder(text.length());
-        for (byte unit : text.getBytes(StandardCharsets.UTF_8)) {
-            if (unit >= ' ' && unit <= '~' && unit != '%') {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        for (int i = 0; i < bytes.length; i++) {
+            byte unit = bytes[i];
+            boolean innerSpace = unit == ' ' && i > 0 && i < bytes.length - 1;
+            if (innerSpace || (unit > ' ' && unit <= '~' && unit != '%')) {
                 escaped.append((char) unit);
             } else {
                 escaped.append('%').append(HEX.toHexDigits(unit));

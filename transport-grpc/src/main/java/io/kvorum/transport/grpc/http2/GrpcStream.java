@@ -328,7 +328,7 @@ final class GrpcStream<Q extends MessageLite, A> extends ServedStream implements
             writer.output().headers(id, block, true);
         }
         closed = true;
-        if (!halfClosed) {
+        if (!endedByClient) {
             // As etcd does: the client need not send the rest.
             writer.output().number(Frames.RESET, id, Http2Error.NO_ERROR.number);
         }

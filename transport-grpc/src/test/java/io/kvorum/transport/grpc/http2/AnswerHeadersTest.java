@@ -40,6 +40,14 @@ class AnswerHeadersTest {
         assertThat(headers.success()).hasSize(1);
     }
 
+    /** A field value must not begin or end with a space (RFC 9113, 8.2.1). */
+    @Test
+    void spacesAtTheEndsOfAMessageAreEscaped() throws Exception {
+        assertThat(read(headers.failure(true, false, StatusCode.UNKNOWN, " a b "))
+                        .get("grpc-message"))
+                .hasToString("%20a b%20");
+    }
+
     @Test
     void aStreamMayEndLongAfterOthers() throws Exception {
         read(headers.begin(false));

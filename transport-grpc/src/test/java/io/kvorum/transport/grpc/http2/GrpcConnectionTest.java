@@ -61,6 +61,23 @@ class GrpcConnectionTest {
         }
     }
 
+    /** The call fails while its last frame is being read. Both sides have then ended the stream (RFC 9113, 5.1). */
+    @Test
+    void aClosedStreamIsNotReset() throws Exception {
+        try (FrameClient client = new FrameClient(node.socket())) {
+            client.call(1, "/etcdserverpb.Watch/Watch", new byte[] {-1})
+                    .call(3, PUT, new byte[] {-1})
+                    .frame(Frames.PING, 0, 0, new byte[8])
+                    .flush();
+            int ended = 0;
+            for (FrameClient.Frame frame = client.read(); frame.type() != Frames.PING; frame = client.read()) {
+                assertThat(frame.type()).isNotEqualTo(Frames.RESET);
+                ended += frame.type() == Frames.HEADERS && frame.isLast() ? 1 : 0;
+            }
+            assertThat(ended).isEqualTo(2);
+        }
+    }
+
     @Test
     void headersAndMessagesMayComeInAnyFormThatHttp2Has() throws Exception {
         try (FrameClient client = new FrameClient(node.socket())) {

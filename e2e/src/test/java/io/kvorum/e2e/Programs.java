@@ -27,7 +27,7 @@ public final class Programs {
         Assumptions.assumeTrue(
                 found.isPresent(),
                 "program " + name
-                        + " is not installed (Debian: etcd-client, etcd-server, golang, wine, wine64; conda-forge: kubernetes-server, kubernetes-helm)");
+                        + " is not installed (Debian: etcd-client, etcd-server, golang, nghttp2-proxy, wine, wine64; conda-forge: kubernetes-server, kubernetes-helm)");
         return found.orElseThrow();
     }
 }

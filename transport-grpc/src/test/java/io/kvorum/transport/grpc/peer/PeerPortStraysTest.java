@@ -35,6 +35,11 @@ class PeerPortStraysTest {
     /** What gRPC and Netty tell at the level that people read. */
     private static final class LibraryLog extends Handler {
         private final List<Logger> loggers = List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
+
+        /** At the level FINE, the member's filters let everything pass, so the tests see what the libraries really log. */
+        private final List<Logger> unfiltered =
+                List.of(Logger.getLogger("io.grpc.netty"), Logger.getLogger("io.netty"));
+
         private final List<String> told = new CopyOnWriteArrayList<>();
 
         @Override
@@ -54,11 +59,13 @@ class PeerPortStraysTest {
     @BeforeEach
     void listenToLibraries() {
         libraries.loggers.forEach(logger -> logger.addHandler(libraries));
+        libraries.unfiltered.forEach(logger -> logger.setLevel(Level.FINE));
     }
 
     @AfterEach
     void leaveLibraries() {
         libraries.loggers.forEach(logger -> logger.removeHandler(libraries));
+        libraries.unfiltered.forEach(logger -> logger.setLevel(null));
     }
 
     private static byte[] ascii(String text) {

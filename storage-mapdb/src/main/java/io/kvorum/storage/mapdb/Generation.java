@@ -155,6 +155,11 @@ final class Generation {
         return null;
     }
 
+    /** See {@link BlockStore#inBatch}. */
+    void inBatch(BlockStore.Batch changes) throws IOException {
+        blocks.inBatch(changes);
+    }
+
     /** Writer: points a row to a new copy of its record. An {@link IOException} leaves the row unchanged. */
     void relocate(Keyspace keyspace, ValueRecord record) throws IOException {
         Bytes reference = values.append(record);

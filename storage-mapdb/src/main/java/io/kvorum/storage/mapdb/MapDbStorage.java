@@ -185,28 +185,33 @@ final class MapDbStorage implements StorageBackend {
     }
 
     void applyTo(Generation generation, WriteBatch batch) {
-        Keyspace keyspace = null;
-        Tree tree = null;
         ValueFiles values = generation.values();
         try {
-            for (int i = 0; i < batch.size(); i++) {
-                if (batch.keyspace(i) != keyspace) {
-                    keyspace = batch.keyspace(i);
-                    tree = generation.tree(keyspace);
-                }
-                Bytes key = batch.key(i);
-                Bytes value = batch.value(i);
-                Bytes previous = value == null ? tree.delete(key) : tree.put(key, stored(values, keyspace, key, value));
-                values.release(previous);
-                if (value == null && previous != null) {
-                    generation.noteDeleted(keyspace);
-                }
-            }
+            generation.inBatch(() -> write(generation, batch));
         } catch (IOException failed) {
             throw fail(Damage.ofFile("writing to " + values.directory() + " failed", failed));
         } catch (RuntimeException | Error failed) {
             // Part of the batch is in the trees and cannot be taken back
             throw fail(Damage.of("a row written by a batch", failed));
+        }
+    }
+
+    private static void write(Generation generation, WriteBatch batch) throws IOException {
+        Keyspace keyspace = null;
+        Tree tree = null;
+        ValueFiles values = generation.values();
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.keyspace(i) != keyspace) {
+                keyspace = batch.keyspace(i);
+                tree = generation.tree(keyspace);
+            }
+            Bytes key = batch.key(i);
+            Bytes value = batch.value(i);
+            Bytes previous = value == null ? tree.delete(key) : tree.put(key, stored(values, keyspace, key, value));
+            values.release(previous);
+            if (value == null && previous != null) {
+                generation.noteDeleted(keyspace);
+            }
         }
     }
 

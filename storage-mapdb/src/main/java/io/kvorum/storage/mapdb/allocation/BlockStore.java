@@ -1,5 +1,6 @@
 package io.kvorum.storage.mapdb.allocation;
 
+import java.io.IOException;
 import java.util.concurrent.locks.Lock;
 import kotlin.collections.LongIterator;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,11 @@ public final class BlockStore implements StoreBinary {
     private final FreeBitmap bitmap;
     private final BlockAllocator allocator;
     private final FreeListDrain drain;
+    private final BatchNodes batchNodes = new BatchNodes(this::write);
     private volatile boolean savesSpace;
+
+    /** The thread that is in {@link #inBatch}. Others may see a stale value, but never themselves. */
+    private @Nullable Thread batchWriter;
 
     /** Wraps a store that {@link org.mapdb.DBMaker} has created or opened on {@code volume}. */
     public BlockStore(StoreDirect store, Volume volume) {
@@ -69,15 +74,52 @@ public final class BlockStore implements StoreBinary {
         return bitmap.untouchedBytes();
     }
 
+    /** Changes to the trees. */
+    public interface Batch {
+        void run() throws IOException;
+    }
+
+    /** Runs changes that readers need not see before they are complete. After a failure, the store must not be used. The writer's. */
+    public void inBatch(Batch changes) throws IOException {
+        batchWriter = Thread.currentThread();
+        try {
+            changes.run();
+            batchNodes.flush();
+        } finally {
+            batchWriter = null;
+            batchNodes.clear();
+        }
+    }
+
+    private boolean isInBatch() {
+        return Thread.currentThread().equals(batchWriter);
+    }
+
+    /** For the operations that go straight to the store. */
+    private void flushNodes() {
+        if (isInBatch()) {
+            batchNodes.flush();
+        }
+    }
+
     @Override
     public <R> long put(@Nullable R record, Serializer<R> serializer) {
         long recid = store.preallocate();
-        update(recid, record, serializer);
+        write(recid, record, serializer);
         return recid;
     }
 
     @Override
     public <R> void update(long recid, @Nullable R record, Serializer<R> serializer) {
+        if (record instanceof BTreeMapJava.Node && isInBatch()) {
+            batchNodes.update(recid, record, serializer);
+        } else {
+            flushNodes();
+            write(recid, record, serializer);
+        }
+    }
+
+    private <R> void write(long recid, @Nullable R record, Serializer<R> serializer) {
         if (store.getTotalSize() <= SMALL_STORE_BYTES) {
             store.update(recid, record, serializer);
             return;
@@ -130,12 +172,24 @@ public final class BlockStore implements StoreBinary {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // a record is always read with the same serializer
     public <R> @Nullable R get(long recid, Serializer<R> serializer) {
-        return store.get(recid, serializer);
+        if (!isInBatch()) {
+            return store.get(recid, serializer);
+        }
+        R record = (R) batchNodes.get(recid);
+        if (record == null) {
+            record = store.get(recid, serializer);
+            if (record instanceof BTreeMapJava.Node) {
+                batchNodes.remember(recid, record);
+            }
+        }
+        return record;
     }
 
     @Override
     public long getBinaryLong(long recid, StoreBinaryGetLong function) {
+        flushNodes();
         return store.getBinaryLong(recid, function);
     }
 
@@ -146,11 +200,13 @@ public final class BlockStore implements StoreBinary {
 
     @Override
     public <R> boolean compareAndSwap(long recid, @Nullable R expected, @Nullable R record, Serializer<R> serializer) {
+        flushNodes();
         return store.compareAndSwap(recid, expected, record, serializer);
     }
 
     @Override
     public <R> void delete(long recid, Serializer<R> serializer) {
+        flushNodes();
         store.delete(recid, serializer);
     }
 

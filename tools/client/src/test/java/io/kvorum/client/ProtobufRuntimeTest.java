@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.RuntimeVersion;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
+import io.kvorum.formats.SuspendDetector;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -18,7 +19,7 @@ class ProtobufRuntimeTest {
     private static final class OldProtobuf extends URLClassLoader {
         OldProtobuf() {
             super(
-                    Stream.of(EtcdClient.class, ResponseHeader.class, RuntimeVersion.class)
+                    Stream.of(EtcdClient.class, SuspendDetector.class, ResponseHeader.class, RuntimeVersion.class)
                             .map(OldProtobuf::location)
                             .toArray(URL[]::new),
                     ClassLoader.getPlatformClassLoader());

@@ -100,7 +100,7 @@ public final class HandshakeFailure {
                 || !(path.getCertPath().getCertificates().get(path.getIndex()) instanceof X509Certificate invalid)) {
             return Optional.empty();
         }
-        String name = invalid.getSubjectX500Principal().toString().replaceAll("\\p{Cntrl}", "?");
+        String name = String.valueOf(invalid.getSubjectX500Principal()).replaceAll("\\p{Cntrl}", "?");
         String dates = path.getReason() == BasicReason.NOT_YET_VALID
                 ? "is not valid before " + invalid.getNotBefore().toInstant()
                 : "expired on " + invalid.getNotAfter().toInstant();

@@ -22,6 +22,7 @@ import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.config.Limits;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,6 +120,29 @@ final class StateMemoryTest {
         world.run(Duration.ofSeconds(1));
 
         assertThat(world.call(kv::deleteRange, range("0", "a")).deleted()).isBetween(LIMIT / 2_000L, LIMIT / 900L);
+    }
+
+    /** As after a restart with less memory. The deletions that the compaction keeps are then several times the limit. */
+    @Test
+    void aStoreFarAboveItsLimitIsWritableOnceItIsEmptied() {
+        world.node(3).runtime().crash();
+        world.run(Duration.ofSeconds(10));
+        IntStream.range(0, 1_000).forEach(i -> put(i + "x".repeat(1_000)));
+        world.restart(3, StateMemoryTest::withLimit, List.of());
+        world.run(Duration.ofSeconds(5));
+        assertThatThrownBy(() -> put("new")).hasMessageContaining(FULL);
+
+        long revision = world.call(kv::deleteRange, range("0", "a")).header().revision();
+        world.call(
+                kv::compact,
+                CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build());
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(put("new")).isEqualTo(revision + 1);
+        fill(i -> put(i + "x".repeat(1_000)));
     }
 
     @Test

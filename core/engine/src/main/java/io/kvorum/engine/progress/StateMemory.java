@@ -55,7 +55,9 @@ public final class StateMemory implements Component {
     private volatile long indexBytes;
     private volatile long userBytes;
     private volatile long keptDeletionBytes;
+    private volatile long keptIndexBytes;
     private volatile long uncountedRowBytes;
+    private volatile long uncountedDeletionBytes;
     private @Nullable AuthView users;
     private @Nullable AuthState usersV2;
     private boolean warned;
@@ -80,7 +82,8 @@ public final class StateMemory implements Component {
                 + older.extraBytes()
                 + userBytes
                 + state.leases().heapBytes()
-                + storageBytes();
+                + storageBytes()
+                - uncountedDeletionBytes;
     }
 
     /** Rows that the operator cannot remove must not keep the state full, so they count only in part. */
@@ -134,7 +137,7 @@ public final class StateMemory implements Component {
     public String describeFull() {
         return "keys, leases and users have reached the memory limit of member " + limit.member()
                 + " (--state-memory-bytes, " + limit.bytes()
-                + " bytes); compact the history, delete keys and compact again, or restart that member with a larger heap"
+                + " bytes); compact the history, delete keys and compact again, or restart that member with a larger heap or limit"
                 + (state.keys().finishedCompactRevision() < state.keys().compactRevision()
                         ? "; a compaction is still running, and may free enough memory"
                         : "")
@@ -197,6 +200,9 @@ public final class StateMemory implements Component {
                 lowest = new Limit(voter, bytes);
             }
         }
+        if (lowest.bytes() < limit.bytes()) {
+            outdated.set(true);
+        }
         limit = lowest;
         // Writes may have been rejected because of an estimate that the measurement below corrects.
         logTransition();
@@ -210,16 +216,21 @@ public final class StateMemory implements Component {
         long limitBytes = limit.bytes();
         long grown = growth.get();
         boolean due = outdated.getAndSet(false) || grown > limitBytes / MEASUREMENTS || (grown > 0 && isFull());
+        long keptMax = limitBytes - limitBytes / 4;
         if (due) {
             IndexMemory index = state.keys().memory();
             long measured = index.measure(limitBytes);
             growth.addAndGet(-grown);
             indexBytes = measured;
             keptDeletionBytes = state.storage().heapBytes() == 0 ? 0 : index.keptRowBytes();
+            keptIndexBytes = measured + state.storage().heapBytes() > keptMax ? index.keptIndexBytes() : 0;
         }
         long keptByParts =
                 state.parts().stream().mapToLong(ReplicatedPart::keptRowBytes).sum();
         uncountedRowBytes = keptDeletionBytes / 2 + Math.max(0, keptByParts - limitBytes / 2);
+        // A state that was far above a lowered limit leaves deletions that fill it even though they count half.
+        long kept = keptIndexBytes + keptDeletionBytes / 2 + Math.min(keptByParts, limitBytes / 2);
+        uncountedDeletionBytes = Math.max(0, kept - keptMax);
         older.update(olderPeers.smallest().isPresent(), due);
     }
 

@@ -43,6 +43,34 @@ public record IndexMemory(KeyIndex index, long compacted) {
         return bytes[0];
     }
 
+    /** The part of {@link #measure} that is due to the deletions that the last compaction has kept. Visits the whole index. */
+    public long keptIndexBytes() {
+        return kept(index.root(), 0);
+    }
+
+    private long kept(IndexNode node, long bytesInParent) {
+        if (node instanceof IndexLeaf leaf) {
+            return (leaf.heapBytes() / 2 + bytesInParent) * leaf.deletedUpTo(compacted) / Math.max(1, leaf.size());
+        }
+        if (node instanceof SavedBranch saved) {
+            PackedBranch packed = saved.packed();
+            if (packed == null) {
+                return kept(saved.branch(), 0);
+            }
+            return packed.isCompactable() ? kept(packed.unpack(), 0) : 0;
+        }
+        IndexBranch branch = (IndexBranch) node;
+        long bytes = 0;
+        for (int i = 0; i < branch.size(); i++) {
+            bytes += kept(branch.held(i), childBytes(branch, i));
+        }
+        return bytes;
+    }
+
+    private static long childBytes(IndexBranch branch, int child) {
+        return NODE_BYTES + (child == 0 ? 0 : branch.separator(child - 1).length);
+    }
+
     long measure(IndexNode node, boolean asUnpacked) {
         if (node instanceof IndexLeaf leaf) {
             long bytes = leaf.heapBytes();
@@ -58,7 +86,7 @@ public record IndexMemory(KeyIndex index, long compacted) {
         IndexBranch branch = (IndexBranch) node;
         long bytes = 0;
         for (int i = 0; i < branch.size(); i++) {
-            bytes += NODE_BYTES + (i == 0 ? 0 : branch.separator(i - 1).length) + measure(branch.held(i), asUnpacked);
+            bytes += childBytes(branch, i) + measure(branch.held(i), asUnpacked);
         }
         return bytes;
     }

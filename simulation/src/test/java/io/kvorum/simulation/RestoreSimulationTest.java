@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores that reach the members in every order. Member 0 is the leader before the restore. */
 final class RestoreSimulationTest {
@@ -126,6 +127,35 @@ final class RestoreSimulationTest {
 
         cluster.assertStopped(1, "restored from a backup with which its cluster began earlier", backup.revision());
         cluster.assertServe(List.of(0, 2), backup.revision() + 3);
+    }
+
+    /** Both histories have the same origin and the same terms, and the old member has the longer log. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatMissedARepeatedRestoreIsKeptOut(boolean allRestart) {
+        RestoredCluster cluster = new RestoredCluster(1);
+        Backup backup = cluster.backUpAndWrite(0);
+        ORDERS.get(0).forEach(cluster::stop);
+        ORDERS.get(0).forEach(member -> cluster.restoreAndStart(member, backup));
+        cluster.backUpAndWrite(SHORT_LOG);
+        ORDERS.get(0).forEach(cluster::stop);
+        cluster.restoreAndStart(1, backup);
+        cluster.restoreAndStart(2, backup);
+        cluster.assertServe(List.of(1, 2), backup.revision());
+
+        if (allRestart) {
+            cluster.stop(2);
+            cluster.startAndWait(1);
+            cluster.node(0).start();
+            cluster.startAndWait(2);
+        } else {
+            cluster.startAndWait(0);
+        }
+
+        cluster.assertKeptOut(0, backup.revision() + SHORT_LOG + 1);
+        cluster.assertServe(List.of(1, 2), backup.revision() + 2);
+        cluster.restoreAndStart(0, backup);
+        cluster.assertServe(ORDERS.get(0), backup.revision() + 4);
     }
 
     @Test

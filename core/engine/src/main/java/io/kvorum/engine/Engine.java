@@ -355,6 +355,11 @@ public final class Engine {
         return core.state.cluster().membership();
     }
 
+    /** Whether the member has published its client URLs, as far as this member has applied. Any thread. */
+    public boolean hasStarted(MemberId member) {
+        return core.state.cluster().view().hasStarted(member);
+    }
+
     /** The IDs that the cluster has removed, as far as this member has applied. Any thread. */
     public List<MemberId> removedMembers() {
         return core.state.cluster().view().removed();

@@ -158,10 +158,11 @@ final class MemberModule extends AbstractModule {
 
     @Provides
     @Singleton
-    Consensus consensus(ConsensusParts parts, StorageBackend storage, PeerTransport peers, OwnHistory history) {
+    Consensus consensus(
+            ConsensusParts parts, StorageBackend storage, PeerTransport peers, OwnHistory history, Engine engine) {
         Consensus consensus = parts.create(storage, peers);
         if (!parts.allowsSecondLife()) {
-            history.detectRepeatedRestore(consensus);
+            history.detectRepeatedRestore(consensus, engine::hasStarted);
         }
         return consensus;
     }

@@ -444,7 +444,7 @@ public final class SimulatedNode {
                         new NodeConsensusContext(
                                 bootstrap, replay -> log = new LimitedLog(wal.open(replay)), watch.watch(id, peers))));
         if (!consensusFactory.allowsSecondLife()) {
-            history.detectRepeatedRestore(consensus);
+            history.detectRepeatedRestore(consensus, engine::hasStarted);
         }
         Map<String, Exporter> exporters = watch.exporters(new NodeExporterContext(runtime, CLUSTER_ID, id));
         if (!exporters.isEmpty()) {

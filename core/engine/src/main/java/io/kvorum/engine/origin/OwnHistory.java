@@ -12,6 +12,7 @@ import io.kvorum.state.origin.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** This member's origin, and the rules by which it judges the histories of its peers. Any thread. */
 public final class OwnHistory {
@@ -22,6 +23,7 @@ public final class OwnHistory {
     private final boolean joining;
     private volatile Applied applied = new Applied(Membership.EMPTY, Optional.empty());
     private volatile Optional<Consensus> consensus = Optional.empty();
+    private volatile Predicate<MemberId> started = member -> false;
 
     public OwnHistory(NodeRuntime runtime, MemberId self, Bootstrap bootstrap) {
         this.runtime = runtime;
@@ -34,8 +36,13 @@ public final class OwnHistory {
         applied = new Applied(membership, Origin.in(membership.removed()));
     }
 
-    /** Detects a repeated restore of the same snapshot. For consensus that does not allow a member to return with less data. */
-    public void detectRepeatedRestore(Consensus running) {
+    /**
+     * Detects a repeated restore of the same snapshot. For consensus that does not allow a member to return with less data.
+     *
+     * @param hasStarted whether this member has applied a member's start
+     */
+    public void detectRepeatedRestore(Consensus running, Predicate<MemberId> hasStarted) {
+        started = hasStarted;
         consensus = Optional.of(running);
     }
 
@@ -94,6 +101,23 @@ public final class OwnHistory {
             stop(OriginConflictException.restoredAgain(self, peer));
         }
         return again;
+    }
+
+    /** Whether the peer has run together with this member, although this member has started and knows of no start of the peer. */
+    boolean mayHaveMissedRestore(PeerHistory peer) {
+        return peer.started().contains(self)
+                && peer.started().contains(peer.id())
+                && !started.test(peer.id())
+                && started.test(self)
+                && membership().find(peer.id()).isPresent();
+    }
+
+    boolean isSelf(MemberId member) {
+        return member.equals(self);
+    }
+
+    Optional<MemberId> leader() {
+        return consensus.flatMap(running -> running.status().leader());
     }
 
     /** A restored snapshot counts as entry 1 of term 1. */

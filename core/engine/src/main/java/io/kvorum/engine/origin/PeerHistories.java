@@ -4,11 +4,13 @@ import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.PeerState;
 import io.kvorum.spi.peer.PeerTarget;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.state.origin.Origin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,8 @@ final class PeerHistories {
     private final Clock clock;
     private final Duration timeout;
     private final Map<MemberId, Inquiry> inquiries = new ConcurrentHashMap<>();
+    private final Map<MemberId, Optional<Origin>> warned = new ConcurrentHashMap<>();
+    private final RepeatedRestore repeatedRestore;
     private volatile Membership reachable = Membership.EMPTY;
 
     PeerHistories(PeerTransport transport, OwnHistory own, Clock clock, Duration timeout) {
@@ -59,6 +63,7 @@ final class PeerHistories {
         this.own = own;
         this.clock = clock;
         this.timeout = timeout;
+        this.repeatedRestore = new RepeatedRestore(own, clock, timeout);
     }
 
     void setPeers(Membership membership) {
@@ -75,6 +80,10 @@ final class PeerHistories {
             ask(peer);
             return history != null && history.blank() && reachable.find(peer).isPresent();
         }
+        if (repeatedRestore.keepsOut(history, connection(peer))) {
+            ask(peer);
+            return false;
+        }
         return true;
     }
 
@@ -84,9 +93,9 @@ final class PeerHistories {
         return last != null && last.history() != null && own.differsFrom(last.history());
     }
 
-    /** Only a peer that has an origin or a conflict asks. */
+    /** Only a peer that has an origin or a conflict asks, so one that had no origin may have been restored since. */
     void onAskedBy(MemberId peer) {
-        if (currentHistory(peer) == null) {
+        if (currentHistory(peer) == null || (own.origin().isEmpty() && !isForeign(peer))) {
             ask(peer);
         }
     }
@@ -117,6 +126,7 @@ final class PeerHistories {
         }
         if (last == null && inquiries.size() >= reachable.members().size() + NON_MEMBERS_MAX) {
             inquiries.keySet().removeIf(id -> reachable.find(id).isEmpty());
+            warned.keySet().retainAll(inquiries.keySet());
         }
         Inquiry sent = last == null
                 ? new Inquiry(connection, now, true, null, false)
@@ -134,10 +144,20 @@ final class PeerHistories {
         PeerHistory history = list == null || own.stopIfRestoredAgain(peer, list) ? null : PeerHistory.of(peer, list);
         Inquiry done = new Inquiry(sent.connection(), sent.sentAt(), false, history, true);
         if (inquiries.replace(peer, sent, done) && history != null && own.differsFrom(history)) {
-            if (!history.equals(sent.history())) {
+            if (!history.origin().equals(warned.put(peer, history.origin()))) {
                 warn(history);
             }
             own.stopIfOutnumbered(histories());
+            askSilentMembers();
+        }
+    }
+
+    /** A peer that does not count this member among its own has no reason to ask it. */
+    private void askSilentMembers() {
+        for (Member member : own.membership().members()) {
+            if (!own.isSelf(member.id()) && currentHistory(member.id()) == null) {
+                ask(member.id());
+            }
         }
     }
 

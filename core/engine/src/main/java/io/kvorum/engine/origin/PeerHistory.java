@@ -12,16 +12,22 @@ import java.util.Optional;
  * What a peer's member list says about its history.
  *
  * @param blank whether the peer has no state yet, because it is joining
+ * @param started the members whose start the peer has applied
  */
-public record PeerHistory(MemberId id, List<String> peerUrls, Optional<Origin> origin, boolean blank) {
+public record PeerHistory(
+        MemberId id, List<String> peerUrls, Optional<Origin> origin, boolean blank, List<MemberId> started) {
     static PeerHistory of(MemberId id, RunningCluster list) {
         return of(id, list.find(id).map(RunningCluster.KnownMember::peerUrls).orElse(List.of()), list);
     }
 
     /** For a list that came from these addresses. */
     public static PeerHistory of(MemberId id, List<String> peerUrls, RunningCluster list) {
+        List<MemberId> started = list.members().stream()
+                .filter(RunningCluster.KnownMember::started)
+                .map(RunningCluster.KnownMember::id)
+                .toList();
         return new PeerHistory(
-                id, peerUrls, Origin.in(list.removed()), list.members().isEmpty());
+                id, peerUrls, Origin.in(list.removed()), list.members().isEmpty(), started);
     }
 
     /** A restore brings back the founders' IDs, so a member that has been replaced since has another ID at the same address. */

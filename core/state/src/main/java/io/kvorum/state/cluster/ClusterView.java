@@ -145,6 +145,10 @@ public record ClusterView(
         return members.stream().filter(member -> !member.getIsLearner()).toList();
     }
 
+    public boolean hasStarted(MemberId id) {
+        return find(id).filter(member -> member.getClientURLsCount() > 0).isPresent();
+    }
+
     public Optional<Member> find(MemberId id) {
         return members.stream().filter(member -> member.getID() == id.value()).findFirst();
     }

@@ -130,7 +130,6 @@
     <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
     <license-plugin.version>2.7.1</license-plugin.version>
     <archetype-plugin.version>3.4.1</archetype-plugin.version>
-    <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
     <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
@@ -1027,7 +1026,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>${enforcer-plugin.version}</version>
+          <version>3.7.0</version>
           <dependencies>
             <dependency>
               <groupId>org.codehaus.mojo</groupId>

@@ -99,7 +99,7 @@
       <!-- All plug-ins share one class path, where a class would hide another one with the same name -->
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>@enforcer-plugin.version@</version>
+        <version>3.7.0</version>
         <dependencies>
           <dependency>
             <groupId>org.codehaus.mojo</groupId>

@@ -2,6 +2,7 @@ package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -26,6 +27,7 @@ final class PeerUrlWarningTest {
         Logger logger = (Logger) LoggerFactory.getLogger(PeerUrlCheck.class);
         log.start();
         logger.addAppender(log);
+        logger.setLevel(Level.WARN); // other tests in this JVM change the root logger
         try {
             advertising(STORED, directory).start().close();
             advertising(STORED, directory).start().close();
@@ -36,6 +38,7 @@ final class PeerUrlWarningTest {
             assertThat(warnings()).singleElement().asString().contains(STORED, "--peer-urls=" + MOVED);
         } finally {
             logger.detachAppender(log);
+            logger.setLevel(null);
         }
     }
 

@@ -3,6 +3,7 @@ package io.kvorum.e2e.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -43,11 +44,13 @@ final class AlarmDisarmTest {
     void recordTheLog() {
         log.start();
         logger.addAppender(log);
+        logger.setLevel(Level.WARN); // other tests in this JVM change the root logger
     }
 
     @AfterEach
     void stopRecording() {
         logger.detachAppender(log);
+        logger.setLevel(null);
     }
 
     @Test

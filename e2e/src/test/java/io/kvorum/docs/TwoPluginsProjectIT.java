@@ -9,6 +9,7 @@ import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,13 +50,18 @@ final class TwoPluginsProjectIT {
     }
 
     private static void generate(String page, String artifact) throws IOException, InterruptedException {
+        generate(page, artifact, "");
+    }
+
+    private static void generate(String page, String artifact, String options)
+            throws IOException, InterruptedException {
         String plugin =
                 "org.apache.maven.plugins:maven-archetype-plugin:" + System.getProperty("archetype-plugin.version");
         String command = Page.of(page).blocks("sh").get(0).code();
         build.run(
                 directory,
                 command.replace("mvn -B archetype", plugin)
-                        .replace("-DartifactId=mine", "-DartifactId=" + artifact)
+                        .replace("-DartifactId=mine", "-DartifactId=" + artifact + " " + options)
                         .split("[\\s\\\\]+"));
     }
 
@@ -76,6 +82,67 @@ final class TwoPluginsProjectIT {
         }
         assertThat(directory.resolve("work-queue/src/main/java/com/example/work_queue/WorkQueuePlugin.java"))
                 .exists();
+    }
+
+    @Test
+    void theQueueAndTheTickerServeInOneServerWithUsers() throws Exception {
+        adoptExample("queue", "Queue");
+        adoptExample("ticker", "Ticker");
+        writeProjects(
+                List.of("queue", "ticker"), dependency("com.example", "queue") + dependency("com.example", "ticker"));
+        assertThat(build.run(
+                        directory,
+                        "package",
+                        "-Dtest=*ContractTest#*svc13_every*",
+                        "-Dsurefire.failIfNoSpecifiedTests=false"))
+                .contains("in io.kvorum.docs.queue.QueueContractTest", "in io.kvorum.docs.ticker.TickerContractTest");
+        Path project = directory.resolve("my-server");
+        Shell shell = new Shell(project);
+        shell.succeed("mkdir both && tar xf target/my-server-1.0-SNAPSHOT.tar.gz -C both");
+
+        try (ServerProcess server = ServerProcess.packagedIn(
+                project.resolve("both/my-server-1.0-SNAPSHOT"), project.resolve("both"), "--services=queue,ticker")) {
+            String url = server.start().endpoint();
+            String ctl = "both/my-server-1.0-SNAPSHOT/bin/kvorumctl --endpoints=" + url;
+            String grants = Page.of("docs/plugins/service.md")
+                            .blocks("sh")
+                            .get(1)
+                            .code()
+                            .strip() + """
+
+                    kvorumctl user add alice:secret
+                    kvorumctl user grant-role alice queue
+                    kvorumctl user add root:secret
+                    kvorumctl user grant-role root root
+                    kvorumctl auth enable""";
+            shell.succeed(grants.replace("kvorumctl", ctl).replace("\n", " && "));
+            String token = Http.post(url + "/v3/auth/authenticate", "{\"name\": \"alice\", \"password\": \"secret\"}")
+                    .body()
+                    .replaceAll("(?s).*\"token\":\"([^\"]+).*", "$1");
+            String expect = "(curl -sN -m 60 -H 'Authorization: " + token + "' " + url
+                    + "/v3/%s -d '%s' || true) | head -1 | grep '%s'";
+
+            shell.succeed(expect.formatted("queue/add", "{\"payload\": \"aGk=\"}", "aGk="));
+            // The second take waits for the reaper.
+            shell.succeed(expect.formatted("queue/take", "{\"timeout\": \"0.1s\"}", "aGk="));
+            shell.succeed(expect.formatted("queue/take", "{}", "aGk="));
+            shell.succeed(
+                    expect.formatted("ticker/ticks", "{\"interval\": \"0.1s\"}", "result.*time.*Z.,.user.:.alice"));
+        }
+    }
+
+    private static void adoptExample(String name, String prefix) throws IOException, InterruptedException {
+        generate("docs/plugins/service.md", name, "-Dpackage=io.kvorum.docs." + name);
+        String folder = "java/io/kvorum/docs/" + name;
+        Path example = Path.of("src/test", folder).toAbsolutePath();
+        new Shell(directory.resolve(name))
+                .succeed(String.join(
+                        " && ",
+                        "cp %1$s/%2$sPlugin.java %1$s/%2$sService.java src/main/%3$s"
+                                .formatted(example, prefix, folder),
+                        "cp %s/%s.proto src/main/proto".formatted(example, name),
+                        "rm src/test/%s/MyContractTest.java".formatted(folder),
+                        "cp %s/%sContractTest.java src/test/%s".formatted(example, prefix, folder)));
     }
 
     @Test
@@ -142,10 +209,15 @@ final class TwoPluginsProjectIT {
     /** Builds the plug-in {@code mine}, the one in {@code folder}, and a server with both. */
     private static String buildServer(int status, String folder, String dependency)
             throws IOException, InterruptedException {
+        writeProjects(List.of("mine", folder), dependency("com.example", "mine") + dependency);
+        return build.run(status, directory, "package", "-Dmaven.test.skip");
+    }
+
+    private static void writeProjects(List<String> plugins, String dependencies) throws IOException {
         Files.writeString(
                 directory.resolve("my-server/pom.xml"),
-                serverPom.replace("<!-- Add more plug-ins here -->", dependency("com.example", "mine") + dependency));
-        String modules = Stream.of("mine", folder, "my-server")
+                serverPom.replace("<!-- Add more plug-ins here -->", dependencies));
+        String modules = Stream.concat(plugins.stream(), Stream.of("my-server"))
                 .map("<module>%s</module>"::formatted)
                 .collect(Collectors.joining());
         Files.writeString(directory.resolve("pom.xml"), """
@@ -157,7 +229,6 @@ final class TwoPluginsProjectIT {
               <packaging>pom</packaging>
               <modules>%s</modules>
             </project>""".formatted(modules));
-        return build.run(status, directory, "package", "-Dmaven.test.skip");
     }
 
     private static String dependency(String group, String artifact) {

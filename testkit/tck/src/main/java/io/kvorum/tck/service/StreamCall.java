@@ -26,6 +26,7 @@ final class StreamCall {
     private final List<String> afterTheEnd = new CopyOnWriteArrayList<>();
     private volatile Runnable readySignal = () -> {};
     private volatile @Nullable KvorumException error;
+    private volatile String method = "";
     private volatile boolean ready;
     private volatile boolean reachedService;
     private volatile boolean heldBack;
@@ -39,6 +40,7 @@ final class StreamCall {
     }
 
     void start(Services member, Rpc<?, ?, ?> rpc, Message request) {
+        method = rpc.fullName();
         Sink<DynamicMessage> client = Sink.of(response -> {}, () -> ended = true, failure -> {
             error = failure;
             ended = true;
@@ -57,15 +59,18 @@ final class StreamCall {
     }
 
     void awaitResponseOrEnd() {
-        await(() -> !responses.isEmpty(), "the stream to respond or end");
+        await(() -> !responses.isEmpty(), "to respond or end");
     }
 
     void awaitBackPressure() {
-        await(() -> heldBack, "the stream to try to respond");
+        await(() -> heldBack, "to try to respond");
     }
 
     private void await(BooleanSupplier condition, String what) {
-        Await.until(() -> ended || condition.getAsBoolean(), ServiceUnderTest.CALL_SECONDS, what);
+        Await.until(
+                () -> ended || condition.getAsBoolean(),
+                ServiceUnderTest.CALL_SECONDS,
+                "the stream " + method + " " + what);
     }
 
     void resume() {

@@ -126,6 +126,15 @@ final class WellKnownTypesTest {
     }
 
     @Test
+    void syntaxErrorsDoNotNameTheParsersOptions() throws Exception {
+        for (String request : List.of("{", "{\"value\":NaN}", "{\"value\":[1}")) {
+            HttpResponse<String> response = node.post("/v3/trial/unary", request);
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).doesNotContain("Feature");
+        }
+    }
+
+    @Test
     void valuesCountAgainstTheMemoryForClients() throws Exception {
         assertRefused("{'list':[" + "0,".repeat(500_000) + "0]}", 429, "too many requests");
     }

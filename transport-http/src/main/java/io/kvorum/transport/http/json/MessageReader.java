@@ -121,10 +121,16 @@ public final class MessageReader {
             // The library's own words about its bounds name its methods.
             boolean tooMuch = noJson instanceof StreamConstraintsException;
             throw new JsonSyntaxException(
-                    tooMuch ? "a value is too long, or nested too deeply" : noJson.getOriginalMessage(), position);
+                    tooMuch ? "a value is too long, or nested too deeply" : withoutParserAdvice(noJson), position);
         } catch (IOException noText) {
             throw new JsonSyntaxException("invalid UTF-8", 0);
         }
+    }
+
+    /** The parser appends the names of its options, which a client cannot set. */
+    private static String withoutParserAdvice(JsonProcessingException noJson) {
+        return noJson.getOriginalMessage()
+                .replaceFirst("(?s)(: enable `| \\((start marker at|for \\w+ starting at) ).*", "");
     }
 
     /** Names in the message's own spelling and in the camel case that JSON has for it (H23). */

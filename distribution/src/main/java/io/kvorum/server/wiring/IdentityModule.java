@@ -10,6 +10,7 @@ import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.hosting.PluginServices;
+import io.kvorum.server.hosting.ServiceShutdown;
 import io.kvorum.server.interception.Interceptors;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
@@ -35,6 +36,12 @@ final class IdentityModule extends AbstractModule {
         return birth;
     }
 
+    @Provides
+    @Singleton
+    ServiceShutdown serviceShutdown() {
+        return new ServiceShutdown();
+    }
+
     /** The services for transports and embedding programs. Available once the engine has started. */
     @Provides
     @Singleton
@@ -44,10 +51,11 @@ final class IdentityModule extends AbstractModule {
             Interceptors configured,
             Configuration configuration,
             ThreadedNodeRuntime runtime,
-            OpenResources resources) {
+            OpenResources resources,
+            ServiceShutdown shutdown) {
         Interceptors interceptors = authenticators.before(configured, engine);
         Calls calls = PluginServices.addTo(
-                engine, interceptors.wrap(engine.calls(), engine::userOf), configuration, runtime, resources);
+                engine, interceptors.wrap(engine.calls(), engine::userOf), configuration, runtime, resources, shutdown);
         return interceptors.wrapV2(engine.services(calls), engine::userOf);
     }
 }

@@ -13,6 +13,7 @@ import io.kvorum.server.config.setting.MemberSettings;
 import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.hosting.ServiceShutdown;
 import io.kvorum.server.interception.Interceptors;
 import io.kvorum.server.member.Contexts;
 import io.kvorum.server.member.DirectoryWatch;
@@ -222,8 +223,12 @@ final class Startup {
         ClientPort clients = get(ClientPort.class);
         CompletableFuture<?> halted = get(ThreadedNodeRuntime.class).halted().toCompletableFuture();
         clients.serve(get(Services.class));
-        // A halted member never responds to its pending calls, so their connections are closed without a wait.
-        get(OpenResources.class)
-                .opened("client calls", () -> clients.drain(halted.isDone() ? Duration.ZERO : DRAIN_TIMEOUT));
+        ServiceShutdown services = get(ServiceShutdown.class);
+        get(OpenResources.class).opened("client calls", () -> {
+            // The last second is for sending the errors.
+            services.begin(DRAIN_TIMEOUT.minusSeconds(1));
+            // A halted member never responds to its pending calls, so their connections are closed without a wait.
+            clients.drain(halted.isDone() ? Duration.ZERO : DRAIN_TIMEOUT);
+        });
     }
 }

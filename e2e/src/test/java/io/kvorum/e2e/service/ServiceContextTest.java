@@ -15,6 +15,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.e2e.Http;
 import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -87,6 +88,8 @@ final class ServiceContextTest {
 
         assertThat(threads).containsOnly(onThreadOf(first, Thread::currentThread));
         assertThat(member.call(member.as("ann"), PUT)).isInstanceOf(PutAnswer.class);
+        assertThat(Http.metric(member.member().clientEndpoint(), "kvorum_service_failures_total.*first.*"))
+                .isGreaterThanOrEqualTo(3);
     }
 
     @Test

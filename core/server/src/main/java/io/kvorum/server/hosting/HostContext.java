@@ -56,7 +56,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
             List<Runnable> due = early == null ? List.of() : early;
             early = null;
             // Each on its own, so that an exception does not drop the others.
-            due.forEach(task -> lane.run(() -> whileOpen(task), lane::logUnseen));
+            due.forEach(task -> lane.run(() -> whileOpen(task), lane.failures::onBackgroundError));
         });
     }
 
@@ -80,7 +80,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
 
     @Override
     public Executor executor() {
-        return task -> lane.execute(task, lane::logUnseen);
+        return task -> lane.execute(task, lane.failures::onBackgroundError);
     }
 
     @Override

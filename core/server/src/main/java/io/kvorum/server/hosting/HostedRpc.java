@@ -16,6 +16,7 @@ import io.kvorum.engine.call.Invocation;
 import io.kvorum.engine.call.Routes;
 import io.kvorum.spi.service.Service;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +64,12 @@ final class HostedRpc<S, Q extends Message, A> {
         }
         Consumer<Runnable> release = once();
         Consumer<Runnable> respond = once();
+        AtomicReference<ServiceCall> open = new AtomicReference<>();
         Consumer<Runnable> end = response -> {
-            release.accept(() -> pending.release(bytes));
+            release.accept(() -> {
+                pending.release(bytes);
+                lane.unaryCalls.remove(open.get());
+            });
             respond.accept(response);
         };
         // Interceptors see a cancellation at once, even if the service blocks. The request's memory is in use until the
@@ -79,6 +84,8 @@ final class HostedRpc<S, Q extends Message, A> {
                 },
                 fail);
         ServiceCall call = ServiceCall.of(ServiceCall.Kind.UNARY, context, lane, fail);
+        open.set(call);
+        lane.unaryCalls.add(call);
         call.onCancel(() -> fail.accept(ErrorCode.CONTEXT_CANCELED.exception()));
         call.execute(() -> {
             if (!call.cancelled()) {
@@ -141,7 +148,7 @@ final class HostedRpc<S, Q extends Message, A> {
         boolean valid = response instanceof Message message
                 && message.getDescriptorForType() == declared.method().getOutputType();
         if (!valid) {
-            fail.accept(lane.failed(new IllegalArgumentException(
+            fail.accept(lane.failures.onException(new IllegalArgumentException(
                     "the response of " + declared.method().getFullName() + " must be a "
                             + declared.method().getOutputType().getFullName())));
         }
@@ -150,7 +157,7 @@ final class HostedRpc<S, Q extends Message, A> {
 
     private KvorumException checked(@Nullable KvorumException error) {
         return error == null
-                ? lane.failed(new IllegalArgumentException("the error of a call must not be null"))
+                ? lane.failures.onException(new IllegalArgumentException("the error of a call must not be null"))
                 : error;
     }
 
@@ -164,7 +171,13 @@ final class HostedRpc<S, Q extends Message, A> {
             this.call = ServiceCall.of(ServiceCall.Kind.STREAM, context, lane, this::fail);
             this.permit = access.new Permit(context, need, call::fail);
             permit.hold();
-            call.onCancel(permit::release);
+            lane.streams.add(call);
+            call.onCancel(this::release);
+        }
+
+        private void release() {
+            permit.release();
+            lane.streams.remove(call);
         }
 
         @Override
@@ -188,13 +201,13 @@ final class HostedRpc<S, Q extends Message, A> {
 
         @Override
         public void complete() {
-            permit.release();
+            release();
             super.complete();
         }
 
         @Override
         public void fail(KvorumException failure) {
-            permit.release();
+            release();
             super.fail(checked(failure));
         }
     }

@@ -11,17 +11,11 @@ import io.kvorum.engine.call.Filter;
 import io.kvorum.engine.call.HeldStream;
 import io.kvorum.engine.call.Invocation;
 import io.kvorum.engine.call.Route;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The first filter of the calls that a service makes. Their responses come on its lane, and never on the thread that applies the log. */
 final class InnerCalls implements Filter {
-    private static final Logger LOG = LoggerFactory.getLogger(InnerCalls.class);
-
     private final ServiceLane lane;
     private final KnownCaller own;
-    private final AtomicBoolean warned = new AtomicBoolean();
 
     /** @param own the identity of the service's background work */
     InnerCalls(ServiceLane lane, KnownCaller own) {
@@ -59,13 +53,8 @@ final class InnerCalls implements Filter {
     }
 
     private void warnIfOwnUserIsDenied(ServiceCall call, KvorumException error) {
-        if (error.is(ErrorCode.PERMISSION_DENIED)
-                && own.equals(call.knownCaller())
-                && warned.compareAndSet(false, true)) {
-            LOG.warn(
-                    "the service \"{}\" lacks a permission for its background work; add the user {} with --no-password, and grant it a role",
-                    lane.name,
-                    own.user());
+        if (error.is(ErrorCode.PERMISSION_DENIED) && own.equals(call.knownCaller())) {
+            lane.failures.onOwnUserDenied(own.user());
         }
     }
 }

@@ -28,7 +28,12 @@ public final class PluginServices {
      * @throws ComponentException if a service cannot be created, or its RPCs are invalid
      */
     public static Calls addTo(
-            Engine engine, Calls builtIn, Configuration configuration, NodeRuntime runtime, OpenResources resources) {
+            Engine engine,
+            Calls builtIn,
+            Configuration configuration,
+            NodeRuntime runtime,
+            OpenResources resources,
+            ServiceShutdown shutdown) {
         List<Rpc<?, ?, ?>> served = new ArrayList<>(builtIn.services().build().rpcs());
         Routes routes = new Routes();
         List<HostContext> contexts = new ArrayList<>();
@@ -36,6 +41,7 @@ public final class PluginServices {
             HostContext context =
                     new HostContext(new ServiceLane(part.name(), runtime, part::run), runtime, engine, builtIn);
             contexts.add(context);
+            shutdown.add(context);
             Service service = resources.opened(
                     "service " + part.name(),
                     part.call(() -> ((ServiceFactory) part.factory()).create(configuration.of(part), context)));

@@ -46,7 +46,7 @@ final class ServiceCall extends ForwardingContext {
 
     /** For a context that the service has made itself, where no client waits for an error. */
     static ServiceCall background(RequestContext context, ServiceLane lane) {
-        return of(Kind.UNARY, context, lane, lane::logUnseen);
+        return of(Kind.UNARY, context, lane, lane.failures::onBackgroundError);
     }
 
     /**
@@ -84,7 +84,7 @@ final class ServiceCall extends ForwardingContext {
         lane.execute(task, this::fail);
     }
 
-    /** On the lane. */
+    /** On the lane; for the call of a client, on any thread. */
     void fail(KvorumException error) {
         onFailure.accept(error);
         cancel();

@@ -1,8 +1,6 @@
 package io.kvorum.server.hosting;
 
 import io.kvorum.api.error.KvorumException;
-import io.kvorum.api.error.Retry;
-import io.kvorum.api.error.StatusCode;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -28,6 +26,10 @@ final class ServiceLane {
     /** Of all methods together. */
     final AtomicLong pendingBytes = new AtomicLong();
 
+    final ServiceFailures failures;
+    final OpenCalls streams = new OpenCalls();
+    final OpenCalls unaryCalls = new OpenCalls();
+
     private final Clock clock;
 
     /** When the running task began; {@link #NO_TASK} if there is none, or if it has been reported. */
@@ -43,6 +45,7 @@ final class ServiceLane {
     ServiceLane(String name, NodeRuntime runtime, Consumer<Runnable> asPlugin) {
         this.name = name;
         this.clock = runtime.clock();
+        this.failures = new ServiceFailures(name, runtime);
         this.asPlugin = asPlugin;
         this.signal = runtime.lane("service-" + name, 1, LaneKind.WAITING).signal(this::work);
         runtime.metrics()
@@ -83,7 +86,7 @@ final class ServiceLane {
         } catch (OutOfMemoryError fatal) {
             throw fatal;
         } catch (Throwable failure) {
-            onFailure.accept(failed(failure));
+            onFailure.accept(failures.onException(failure));
         }
     }
 
@@ -97,19 +100,5 @@ final class ServiceLane {
                     name,
                     seconds);
         }
-    }
-
-    /** Logs an error that no client receives. {@link #failed} has logged the cause of an internal one. */
-    void logUnseen(KvorumException error) {
-        LOG.warn("background work of the service \"{}\" failed: {}", name, error.getMessage());
-    }
-
-    /** Logs a fault of the service, and returns the error for the client. */
-    KvorumException failed(Throwable failure) {
-        LOG.error("the service \"{}\" failed", name, failure);
-        return KvorumException.withText(
-                StatusCode.INTERNAL,
-                "the service \"" + name + "\" failed; see the member's log",
-                Retry.UNKNOWN_OUTCOME);
     }
 }

@@ -15,6 +15,7 @@ import io.kvorum.engine.call.EndableStream;
 import io.kvorum.engine.call.Invocation;
 import io.kvorum.engine.call.Routes;
 import io.kvorum.spi.service.Service;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -68,7 +69,7 @@ final class HostedRpc<S, Q extends Message, A> {
         Consumer<Runnable> end = response -> {
             release.accept(() -> {
                 pending.release(bytes);
-                lane.unaryCalls.remove(open.get());
+                Optional.ofNullable(open.get()).ifPresent(lane.unaryCalls::remove);
             });
             respond.accept(response);
         };

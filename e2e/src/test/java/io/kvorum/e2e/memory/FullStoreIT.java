@@ -25,7 +25,7 @@ final class FullStoreIT {
 
     /** Takes minutes; the property names the storage. */
     @Test
-    @EnabledIfSystemProperty(named = "kvorum.full.storage", matches = ".+")
+    @EnabledIfSystemProperty(named = "kvorum.full.storage", matches = ".+", disabledReason = "takes minutes")
     void millionsOfShortKeys() {
         fillAndEmpty(System.getProperty("kvorum.full.storage"), new ManyKeys("k/"));
     }

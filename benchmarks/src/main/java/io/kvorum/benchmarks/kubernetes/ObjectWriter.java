@@ -29,7 +29,7 @@ final class ObjectWriter {
     private final StoreClient.Connection connection;
     private final Resource resource;
     private final WriteLog log;
-    private final AtomicLong seeds;
+    private final long firstSeed;
     private final AtomicLong writes = new AtomicLong();
     private volatile LongConsumer listener = revision -> {};
 
@@ -38,7 +38,7 @@ final class ObjectWriter {
         this.connection = connection;
         this.resource = resource;
         this.log = log;
-        this.seeds = new AtomicLong((long) resource.name().hashCode() << 32);
+        this.firstSeed = (long) resource.name().hashCode() << 32;
     }
 
     Resource resource() {
@@ -56,7 +56,7 @@ final class ObjectWriter {
     }
 
     /**
-     * Writes a new value. No other write of the same object may be in flight.
+     * Writes the next version of an object. No other write of the same object may be in flight.
      *
      * @param modRevision of the object, or 0 to create it
      * @param lease or 0 for none
@@ -64,7 +64,7 @@ final class ObjectWriter {
      */
     CompletableFuture<Long> write(int index, long modRevision, long lease) {
         ByteString key = resource.key(index);
-        byte[] value = PodValues.of(seeds.getAndIncrement(), resource.valueBytes());
+        byte[] value = PodValues.version(firstSeed + index, modRevision, resource.valueBytes());
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
                         .setKey(key)

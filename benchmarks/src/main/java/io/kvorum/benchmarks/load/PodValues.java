@@ -16,6 +16,11 @@ public final class PodValues {
     /** The size of a typical pod with a sidecar, {@code managedFields} and a status. */
     public static final int DEFAULT_BYTES = 12_000;
 
+    private static final int CHANGED_FIELDS = 3;
+
+    /** About the length of a timestamp or an IP address. */
+    private static final int CHANGED_FIELD_BYTES = 16;
+
     private static final byte[] MAGIC = "k8s\0\n\t\n\2v1\22\3Pod".getBytes(US_ASCII);
     private static final byte[] HEX = "0123456789abcdef".getBytes(US_ASCII);
     private static final byte[][] WORDS = table("%s_", """
@@ -61,6 +66,21 @@ public final class PodValues {
     public static byte[] of(long seed, int bytes) {
         byte[] value = new byte[bytes];
         fill(seed, value, 0, bytes);
+        return value;
+    }
+
+    /**
+     * Returns a version of the value {@link #of(long, int)}. All versions of a value differ in the same few short fields,
+     * because a real update changes only a condition, a timestamp or an address.
+     */
+    public static byte[] version(long seed, long version, int bytes) {
+        byte[] value = of(seed, bytes);
+        SplittableRandom offsets = new SplittableRandom(seed);
+        SplittableRandom contents = new SplittableRandom(Workload.mix(seed) + version);
+        int length = Math.min(CHANGED_FIELD_BYTES, bytes);
+        for (int field = 0; field < CHANGED_FIELDS; field++) {
+            new PodValues(contents.nextLong(), value, offsets.nextInt(bytes - length + 1), length).appendHex(length);
+        }
         return value;
     }
 

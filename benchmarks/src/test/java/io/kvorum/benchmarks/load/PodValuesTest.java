@@ -3,6 +3,7 @@ package io.kvorum.benchmarks.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,18 @@ final class PodValuesTest {
             PodValues.fill(7, target, 1, length);
             assertThat(target).startsWith(0).endsWith(0);
             assertThat(Arrays.copyOfRange(target, 1, length + 1)).isEqualTo(PodValues.of(7, length));
+        }
+    }
+
+    @Test
+    void anUpdateChangesOnlyAFewFields() {
+        for (int bytes : new int[] {8, 450, BYTES}) {
+            byte[] before = PodValues.version(7, 100, bytes);
+            byte[] after = PodValues.version(7, 101, bytes);
+            assertThat(IntStream.range(0, bytes)
+                            .filter(i -> before[i] != after[i])
+                            .count())
+                    .isBetween(1L, 48L);
         }
     }
 

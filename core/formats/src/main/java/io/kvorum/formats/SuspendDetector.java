@@ -15,14 +15,13 @@ public final class SuspendDetector {
      * The suspends so far, in nanoseconds. All values are 0 before the first.
      *
      * @param total the length of all of them
-     * @param latest the length of the latest
      * @param noticedAt the monotonic time at which the latest was detected
      */
-    public record Suspends(long total, long latest, long noticedAt) {}
+    public record Suspends(long total, long noticedAt) {}
 
     private final LongSupplier monotonicNanos;
     private final LongSupplier wallMillis;
-    private Suspends suspends = new Suspends(0, 0, 0);
+    private Suspends suspends = new Suspends(0, 0);
 
     /** The most by which the wall clock can have been ahead of the monotonic clock at the last check. */
     private long offsetMax;
@@ -42,7 +41,7 @@ public final class SuspendDetector {
         long jump = wall - after - offsetMax;
         offsetMax = wall - before;
         if (jump >= JUMP_NANOS_MIN) {
-            suspends = new Suspends(suspends.total() + jump, jump, after);
+            suspends = new Suspends(suspends.total() + jump, after);
         }
         return suspends;
     }

@@ -18,7 +18,7 @@ final class SuspendDetectorTest {
             wall.addAndGet(jump);
             detector.check();
         }
-        assertThat(detector.check()).isEqualTo(new Suspends(3_000 * MILLISECOND, 2_000 * MILLISECOND, 7));
+        assertThat(detector.check()).isEqualTo(new Suspends(3_000 * MILLISECOND, 7));
     }
 
     @Test

@@ -244,7 +244,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Grants a lease and renews it until it is closed. The TTL is rounded down to whole seconds, and is at least 1. */
     public KeptLease keep(Duration timeToLive) {
-        long sentAt = calls.renewalClock().nanoTime();
+        var sentAt = calls.renewalClock().read();
         LeaseGrantResponse granted = lease().leaseGrant(LeaseGrantRequest.newBuilder()
                 .setTTL(Math.max(1, timeToLive.toSeconds()))
                 .build());
@@ -259,7 +259,7 @@ public final class EtcdClient implements AutoCloseable {
      *     thread that renews all leases, so it must not block. If it throws there, renewal stops and the lease is reported as lost
      */
     public KeptLease keep(long id, Consumer<? super LeaseKeepAliveResponse> renewals) {
-        long sentAt = calls.renewalClock().nanoTime();
+        var sentAt = calls.renewalClock().read();
         LeaseKeepAliveResponse first = lease().leaseKeepAlive(
                         LeaseKeepAliveRequest.newBuilder().setID(id).build());
         renewals.accept(first);

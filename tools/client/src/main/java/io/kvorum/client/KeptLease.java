@@ -1,6 +1,7 @@
 package io.kvorum.client;
 
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.kvorum.client.background.RenewalClock.Reading;
 import io.kvorum.client.background.Scheduler;
 import io.kvorum.client.background.Signal;
 import io.kvorum.client.error.EtcdException;
@@ -33,6 +34,7 @@ public final class KeptLease implements AutoCloseable {
     private volatile long deadline;
 
     // Guarded by this
+    private Reading sent;
     private @Nullable CompletableFuture<Void> timer;
     private boolean closed;
     private boolean seenExpired;
@@ -41,19 +43,21 @@ public final class KeptLease implements AutoCloseable {
             LeaseKeeper keeper,
             Scheduler scheduler,
             long id,
-            long deadline,
+            Reading sent,
+            long ttlNanos,
             Consumer<? super LeaseKeepAliveResponse> renewals) {
         this.keeper = keeper;
         this.scheduler = scheduler;
         this.id = id;
-        this.deadline = deadline;
+        this.sent = sent;
+        this.deadline = localDeadline(sent, ttlNanos);
         this.renewals = renewals;
         this.lost = new Signal(scheduler);
     }
 
     /** @param sent when the grant or renewal was sent; the server cannot have started the TTL earlier */
-    static long localDeadline(long sent, long ttlNanos) {
-        return sent + ttlNanos - Math.max(MARGIN_NANOS_MIN, ttlNanos / 10);
+    private static long localDeadline(Reading sent, long ttlNanos) {
+        return sent.nanos() + ttlNanos - Math.max(MARGIN_NANOS_MIN, ttlNanos / 10);
     }
 
     /** Returns the lease id, for the {@code lease} field of a put. */
@@ -82,7 +86,7 @@ public final class KeptLease implements AutoCloseable {
 
     /** Nanoseconds in which a renewal can still save the lease. */
     private synchronized long leftToRenew() {
-        return seenExpired ? 0 : keeper.renewalLimit(deadline) - keeper.now();
+        return seenExpired ? 0 : keeper.renewalLimit(deadline, sent) - keeper.now();
     }
 
     /**
@@ -150,11 +154,13 @@ public final class KeptLease implements AutoCloseable {
     }
 
     /** Moves the deadline. Returns false if it has already passed: a lease that was seen dead must not come alive again. */
-    synchronized boolean extend(long newDeadline) {
+    synchronized boolean extend(Reading renewalSent, long ttlNanos) {
         if (leftToRenew() <= 0) {
             return false;
         }
+        long newDeadline = localDeadline(renewalSent, ttlNanos);
         boolean earlier = newDeadline - deadline < 0;
+        sent = renewalSent;
         deadline = newDeadline;
         if (earlier) {
             restartTimer();

@@ -7,6 +7,7 @@ import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
 import io.kvorum.client.Calls.OpenStream;
 import io.kvorum.client.background.RenewalClock;
+import io.kvorum.client.background.RenewalClock.Reading;
 import io.kvorum.client.background.RenewalSchedule;
 import io.kvorum.client.background.Scheduler;
 import io.kvorum.client.error.EtcdException;
@@ -71,22 +72,22 @@ final class LeaseKeeper {
         return clock.nanoTime();
     }
 
-    long renewalLimit(long deadline) {
-        return clock.renewalLimit(deadline);
+    long renewalLimit(long deadline, Reading sent) {
+        return clock.renewalLimit(deadline, sent);
     }
 
-    /** @param sent {@link #now} before the grant or renewal was sent */
-    KeptLease keep(long id, long sent, long seconds, Consumer<? super LeaseKeepAliveResponse> renewals) {
+    /** @param sent the time before the grant or renewal was sent */
+    KeptLease keep(long id, Reading sent, long seconds, Consumer<? super LeaseKeepAliveResponse> renewals) {
         long ttl = nanos(seconds);
-        long now = now();
+        Reading now = clock.read();
         // After a slow response the remaining time is uncertain, so the lease is renewed before it is returned.
-        boolean slow = now - sent > ttl / 3;
-        KeptLease lease = new KeptLease(this, scheduler, id, KeptLease.localDeadline(slow ? now : sent, ttl), renewals);
+        boolean slow = now.nanos() - sent.nanos() > ttl / 3;
+        KeptLease lease = new KeptLease(this, scheduler, id, slow ? now : sent, ttl, renewals);
         if (seconds <= 0) {
             lease.lose(null);
             return lease;
         }
-        add(lease, sent + ttl / 3);
+        add(lease, sent.nanos() + ttl / 3);
         lease.checkDeadline();
         if (slow) {
             lease.awaitRenewal();
@@ -205,7 +206,7 @@ final class LeaseKeeper {
         private final Deque<KeptLease> unanswered;
         private final Deadline deadline;
         private final boolean single;
-        private final long sent = now();
+        private final Reading sent = clock.read();
         private @Nullable OpenStream open;
 
         Batch(List<KeptLease> leases, Deadline deadline) {
@@ -258,8 +259,8 @@ final class LeaseKeeper {
             KeptLease lease = unanswered.remove();
             lease.report(response);
             long ttl = nanos(response.getTTL());
-            if (ttl > 0 && lease.extend(KeptLease.localDeadline(sent, ttl))) {
-                reschedule(lease, sent + ttl / 3);
+            if (ttl > 0 && lease.extend(sent, ttl)) {
+                reschedule(lease, sent.nanos() + ttl / 3);
             } else {
                 lease.lose(null);
             }

@@ -8,8 +8,10 @@ import io.kvorum.client.background.RenewalClock;
 import io.kvorum.client.http2.FakeMember;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,26 @@ class SuspendedClientTest {
 
         assertThat(lease.alive()).isTrue();
         assertThat(lease.lost()).isNotDone();
+    }
+
+    /** A time service often steps the clock right after a machine has woken. */
+    @Test
+    void aSecondJumpDoesNotEndTheTimeForThatRenewal() throws Exception {
+        member.on("LeaseKeepAlive", call -> call.complete(RENEWED));
+        AtomicInteger responses = new AtomicInteger();
+        CompletableFuture<Void> renewedAgain = new CompletableFuture<>();
+        KeptLease lease = client.keep(1, response -> {
+            switch (responses.incrementAndGet()) {
+                case 2 -> suspend(TTL.dividedBy(2));
+                case 3 -> renewedAgain.complete(null);
+                default -> {}
+            }
+        });
+
+        suspend(Duration.ofDays(1));
+        CompletableFuture.anyOf(renewedAgain, lease.lost()).get();
+
+        assertThat(lease.alive()).isTrue();
     }
 
     @Test

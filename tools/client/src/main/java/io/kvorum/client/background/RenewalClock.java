@@ -29,19 +29,30 @@ public class RenewalClock {
         return suspendedNanos() + monotonicNanos.getAsLong();
     }
 
-    /** The sum of those jumps. */
+    /** A time, as {@link #nanoTime}, with the sum of the jumps until then. */
+    public record Reading(long nanos, long suspendedNanos) {}
+
+    public Reading read() {
+        long suspended = suspendedNanos();
+        return new Reading(nanoTime(), suspended);
+    }
+
+    /** The sum of the jumps so far. */
     public long suspendedNanos() {
         return detector.check().total();
     }
 
     /**
      * Returns the time until which a renewal can save a lease. That is its deadline, unless the clock has jumped over the deadline: the
-     * cluster may have been suspended too, or the wall clock was only corrected. The limit is never later than it was without the jump.
+     * cluster may have been suspended too, or the wall clock was only corrected. The limit is never later than it was without the jumps.
+     *
+     * @param sent the time from which the deadline was computed
      */
-    public long renewalLimit(long deadline) {
+    public long renewalLimit(long deadline, Reading sent) {
         SuspendDetector.Suspends suspends = detector.check();
         long overdue = suspends.noticedAt() + suspends.total() - deadline;
-        return overdue < 0 ? deadline : deadline + Math.min(overdue + GRACE_NANOS, suspends.latest());
+        long jumped = suspends.total() - sent.suspendedNanos();
+        return overdue < 0 ? deadline : deadline + Math.min(overdue + GRACE_NANOS, jumped);
     }
 
     /** Waits on a monitor that the caller holds. May return early, so callers must check their condition again. */

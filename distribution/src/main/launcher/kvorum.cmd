@@ -41,6 +41,14 @@ rem -Xms0 cancels the file's initial size, which would take precedence over a pe
 if "%_kv_option:~0,14%"=="-XX:InitialRAM" set "_kv_heap=-Xms0 %_kv_heap%"
 if defined _kv_rest goto option
 
+rem A second JVM would find the member's JMX port in use, and exit. Renaming the properties disables them.
+if not defined KVORUM_JAVA_OPTS goto start
+for %%c in (restore await-founders -h --help --version --print-config) do if "%~1"=="%%c" goto withoutjmx
+goto start
+:withoutjmx
+set KVORUM_JAVA_OPTS=%KVORUM_JAVA_OPTS:-Dcom.sun.management.=-Dkvorum.unused.%
+
+:start
 "%_kv_java%" -Dsun.net.inetaddr.ttl=1 "@%_kv_home%\conf\jvm.options" "-Dkvorum.home=%_kv_home%" ^
   %_kv_collector% %_kv_heap% %KVORUM_JAVA_OPTS% -cp "%_kv_home%\lib\*" io.kvorum.server.Main %*
 exit /b %ERRORLEVEL%

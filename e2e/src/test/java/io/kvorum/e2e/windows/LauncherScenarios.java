@@ -14,6 +14,7 @@ import io.kvorum.server.Kvorum;
 import io.kvorum.tck.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,18 @@ final class LauncherScenarios {
         for (String data : List.of("my data", "restored data")) {
             try (Kvorum member = member(data).start()) {
                 assertThat(member.client().within(TIMEOUT).get("colour")).contains("light blue!");
+            }
+        }
+    }
+
+    @Test
+    void otherCommandsLeaveTheJmxPortToTheMember() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0)) {
+            for (ProcessBuilder command :
+                    List.of(launcher("kvorum", "--version"), launcher("kvorum", "restore", "-h"))) {
+                command.environment()
+                        .put("KVORUM_JAVA_OPTS", "-Xmx64m -Dcom.sun.management.jmxremote.port=" + taken.getLocalPort());
+                run(0, command);
             }
         }
     }

@@ -7,6 +7,8 @@ import io.kvorum.e2e.GrpcClient;
 import io.kvorum.testing.Await;
 import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,6 +23,8 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code bin/kvorum} gives the JVM, on this test's own Java. */
 final class LauncherIT {
@@ -114,6 +118,36 @@ final class LauncherIT {
 
         assertThat(flags(server))
                 .contains("-XX:+UseG1GC", "InitialHeapSize=67108864", "MaxRAMPercentage=10", "MaxHeapFreeRatio=40");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "--name=a -print-config", "restore --help", "await-founders --help"})
+    void otherCommandsLeaveTheJmxAndDebuggerPortsToTheMember(String arguments) throws IOException {
+        try (ServerSocket taken = new ServerSocket(0);
+                ServerProcess command = ServerProcess.in(directory)) {
+            command.variable("KVORUM_JAVA_OPTS", """
+                    -Xmx64m -Dcom.sun.management.jmxremote.port=PORT -Dcom.sun.management.jmxremote.authenticate=false
+                    -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=PORT
+                    -javaagent:/opt/jmx_prometheus_javaagent.jar=PORT:jmx.yml
+                    """.replace("PORT", "" + taken.getLocalPort()));
+            assertThat(command.run(List.of(arguments.split(" "))).exitStatus())
+                    .as(command::log)
+                    .isZero();
+        }
+    }
+
+    @Test
+    void aMemberOpensItsJmxPort() throws IOException {
+        int port = ServerProcess.freePort();
+        try (ServerProcess server = ServerProcess.in(directory)) {
+            server.variable("KVORUM_JAVA_OPTS", """
+                    -Xmx256m -Dcom.sun.management.jmxremote.port=%d -Dcom.sun.management.jmxremote.host=127.0.0.1
+                    -Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false
+                    """.formatted(port)).start();
+            try (Socket jmx = new Socket("127.0.0.1", port)) {
+                assertThat(jmx.isConnected()).isTrue();
+            }
+        }
     }
 
     /** If one were missing, the member would fall back to another write-ahead log than Chronicle Queue. */

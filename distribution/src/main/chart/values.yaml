@@ -118,6 +118,13 @@ archive:
 # An existing ServiceAccount for the pods, for example one that is bound to a role with access to the archive's bucket
 serviceAccountName: ""
 
+# The numeric IDs with which the members and jobs run. "" omits one, so that the cluster can assign it; null selects the default.
+runAs:
+  user: 10001
+  group: 10001
+  # Owns the volumes and Secrets
+  fsGroup: 10001
+
 # Restores a snapshot or an archive when the release is first installed. A member that loses its volume or is added later is not restored.
 # All members read the source, so several nodes must be able to mount the volume.
 restore:

@@ -5,9 +5,13 @@ automountServiceAccountToken: false
 enableServiceLinks: false
 securityContext:
   runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
+  {{- $ids := .Values.runAs | default dict }}
+  {{- range list (list "runAsUser" $ids.user) (list "runAsGroup" $ids.group) (list "fsGroup" $ids.fsGroup) }}
+  {{- $id := kindIs "invalid" (index . 1) | ternary "10001" (include "kvorum.text" (index . 1)) }}
+  {{- if $id }}
+  {{ first . }}: {{ $id }}
+  {{- end }}
+  {{- end }}
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile:
     type: RuntimeDefault

@@ -48,6 +48,8 @@ final class ChartValuesIT {
                 "journal.url=postgres://db/kvorum",
                 "networkPolicy.enabled=yes",
                 "tls.issuer=ca",
+                "runAs.user=0",
+                "runAs.group=staff",
                 "extraEnv[0].value=1",
                 "extraPorts[0].port=6379",
                 "extraPorts[0].name=redis,extraPorts[0].port=2380"
@@ -76,6 +78,22 @@ final class ChartValuesIT {
         Tree set = Tree.read(Chart.template(directory, List.of("--values=" + values)), "StatefulSet");
         assertThat(set.text("spec", "replicas")).isEqualTo("5");
         assertThat(Chart.render(directory, "replicas=0")).content().contains("replicas: 0");
+    }
+
+    @Test
+    void theIdsOfAllPodsCanBeChangedOrOmitted() throws IOException {
+        assertThat(ids("runAs=null")).containsExactly("runAsUser: 10001", "runAsGroup: 10001", "fsGroup: 10001");
+        assertThat(ids("runAs.user=1000680000", "runAs.group=0", "runAs.fsGroup=null"))
+                .containsExactly("runAsUser: 1000680000", "runAsGroup: 0", "fsGroup: 10001");
+        assertThat(ids("runAs.user=", "runAs.group=", "runAs.fsGroup=")).isEmpty();
+    }
+
+    private List<String> ids(String... values) throws IOException {
+        return Files.readAllLines(Chart.render(directory, values)).stream()
+                .map(String::strip)
+                .filter(line -> line.matches("(runAsUser|runAsGroup|fsGroup):.*"))
+                .distinct()
+                .toList();
     }
 
     @Test

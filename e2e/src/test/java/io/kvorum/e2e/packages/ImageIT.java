@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The container images, which profile {@code image} makes. */
@@ -46,14 +46,16 @@ final class ImageIT {
         assertThat(files.resolve("app")).doesNotExist();
     }
 
-    @Test
-    void itServesOnAFileSystemThatCannotBeWritten() throws IOException {
+    /** The second user is one that OpenShift could assign. */
+    @ParameterizedTest
+    @CsvSource({"10001, 10001", "1000680000, 0"})
+    void itServesOnAFileSystemThatCannotBeWritten(String user, String group) throws IOException {
         Path bubblewrap = Programs.require("bwrap");
         Tree image = unpack(Packages.file("kvorum-image-*-amd64.tar"));
         List<String> command = new ArrayList<>(List.of(bubblewrap.toString(), "--ro-bind", "files", "/"));
         command.addAll(List.of("--proc", "/proc", "--dev", "/dev", "--bind", "volume", "/var/lib/kvorum"));
         command.addAll(List.of("--unshare-all", "--die-with-parent", "--cap-drop", "ALL", "--clearenv"));
-        command.addAll(List.of("--uid", "10001", "--gid", "10001", "--chdir", image.text("config", "WorkingDir")));
+        command.addAll(List.of("--uid", user, "--gid", group, "--chdir", image.text("config", "WorkingDir")));
         for (String variable : image.texts("config", "Env")) {
             int end = variable.indexOf('=');
             command.addAll(List.of("--setenv", variable.substring(0, end), variable.substring(end + 1)));

@@ -478,6 +478,18 @@
                   <skipAttach>true</skipAttach>
                 </configuration>
               </execution>
+              <!-- Scanners recognise the format by the suffix .cdx.json -->
+              <execution>
+                <id>libraries-for-scanners</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <outputName>kvorum-${project.version}-sbom.cdx</outputName>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

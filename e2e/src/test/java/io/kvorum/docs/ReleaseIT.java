@@ -8,6 +8,7 @@ import io.kvorum.server.process.PackagedServer;
 import io.kvorum.server.process.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +54,16 @@ final class ReleaseIT {
             server.start();
             shell().succeed("kvorum-" + VERSION + "/bin/kvorumctl --command-timeout=60s --endpoints="
                     + server.endpoint() + " put key value");
+        }
+    }
+
+    /** Scanners recognise the format by the suffix {@code .cdx.json}. */
+    @Test
+    void theBillOfMaterialsHasBothNames() {
+        for (String suffix : List.of("-sbom.json", "-sbom.cdx.json")) {
+            assertThat(release.resolve("kvorum-" + VERSION + suffix))
+                    .content()
+                    .contains("CycloneDX", "pkg:maven/org.mapdb/mapdb@");
         }
     }
 

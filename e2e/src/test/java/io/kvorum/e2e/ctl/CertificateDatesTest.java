@@ -21,7 +21,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code kvorumctl} reports when a certificate has expired or is not valid yet. */
+/** The message of {@code kvorumctl} for a certificate that has expired or is not valid yet. */
 final class CertificateDatesTest {
     private static final String HOST = "127.0.0.1";
 

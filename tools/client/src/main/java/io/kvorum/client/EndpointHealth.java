@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client knows about one endpoint, and when to probe it. It reads no clock and starts nothing: each {@code now} is a time in
+ * The health of one endpoint, and the time of its next probe. It reads no clock and starts nothing: each {@code now} is a time in
  * nanoseconds from the caller. Thread-safe; a healthy endpoint takes no lock.
  */
 final class EndpointHealth {

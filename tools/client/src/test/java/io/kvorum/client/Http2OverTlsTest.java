@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What HTTP/2 requires of TLS (RFC 9113, section 9.2). */
+/** The TLS requirements of HTTP/2 (RFC 9113, section 9.2). */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class Http2OverTlsTest {
     private static ServerSocketFactory secureSockets = ServerSocketFactory.getDefault();

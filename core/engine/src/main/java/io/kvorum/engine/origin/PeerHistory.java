@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a peer's member list says about its history.
+ * The history of a peer, as its member list describes it.
  *
  * @param blank whether the peer has no state yet, because it is joining
  * @param started the members whose start the peer has applied

@@ -10,7 +10,7 @@ import io.kvorum.state.mvcc.key.PastChange;
 import java.util.Iterator;
 
 /**
- * What a watcher wants from the history. Watchers with equal interests get the same events for a revision, so they can share a read.
+ * The selection of events that a watcher reads from the history. Watchers with equal interests get the same events for a revision, so they can share a read.
  *
  * @param form see {@link EventForm}
  * @param wasSynced whether the watcher has been in sync, and may therefore read compacted revisions until they are removed

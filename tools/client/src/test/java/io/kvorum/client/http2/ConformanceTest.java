@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What RFC 9113 and RFC 7541 require of a client's settings, header blocks and errors. */
+/** The requirements of RFC 9113 and RFC 7541 for a client's settings, header blocks and errors. */
 @Timeout(60)
 class ConformanceTest {
     private static final String GRPC = ":status=200;content-type=application/grpc";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What an application that embeds a member finds in gRPC's log. */
+/** The content of gRPC's log in an application that embeds a member. */
 final class LibraryLogTest {
     private static final String RANGE = "/etcdserverpb.KV/Range";
 

@@ -59,7 +59,7 @@ public final class ChangeSelection {
         return (int) positions[index];
     }
 
-    /** What the query wants besides these changes; its first revision is after its last if that is nothing. */
+    /** The rest of the query, after these changes. If there is none, its first revision is after its last. */
     public ChangeQuery rest() {
         return query.from(revisionAt(end), (int) end);
     }

@@ -33,7 +33,7 @@ public record IndexMemory(KeyIndex index, long compacted) {
         return bytes < limit / UNPACKING_FACTOR ? bytes : measure(index.root(), true);
     }
 
-    /** What the deletions that the last compaction has kept take as rows of an in-memory storage. Visits the whole index. */
+    /** The memory of the deletions that the last compaction has kept, as rows of an in-memory storage. Visits the whole index. */
     public long keptRowBytes() {
         long[] bytes = {0};
         index.ascend(new byte[0], null, (leaf, order, from, to) -> {

@@ -8,7 +8,7 @@ import io.kvorum.state.mvcc.row.PendingRows;
  * changes of a deletion in memory, and keeps a {@link RevisionChain} for each deleted key. Any thread; concurrent changes may be missed.
  */
 public record OlderIndexMemory(IndexMemory memory) {
-    /** What a deleted key takes there until it is compacted, in addition to what it takes here. */
+    /** The additional memory of a deleted key there, until it is compacted. */
     public static final long DELETED_KEY_BYTES = 56;
 
     /** A deletion holds each key twice: in its row, and in the storage's write buffer. */
@@ -17,12 +17,12 @@ public record OlderIndexMemory(IndexMemory memory) {
     /** Beyond this length, a key also reserves the memory to delete it. */
     private static final long SHORT_KEY_BYTES = 128;
 
-    /** What keys of this total length reserve. */
+    /** The bytes reserved for keys of this total length. */
     public static long reserve(long keyBytes, int keys) {
         return DELETED_KEY_COPIES * Math.max(0, keyBytes - SHORT_KEY_BYTES * keys);
     }
 
-    /** What the index takes there in addition to {@link IndexMemory#measure}. Visits the whole index. */
+    /** The memory of the index there, in addition to {@link IndexMemory#measure}. Visits the whole index. */
     public long extraBytes() {
         long[] bytes = {0};
         memory.index().ascend(new byte[0], null, (leaf, order, from, to) -> {

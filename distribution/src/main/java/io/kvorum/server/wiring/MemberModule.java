@@ -8,6 +8,7 @@ import com.google.inject.internal.ProviderMethodsModule;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.origin.OwnHistory;
+import io.kvorum.engine.timing.TimedStorage;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.RequestSizes;
@@ -126,7 +127,7 @@ final class MemberModule extends AbstractModule {
                 ? Optional.of(new Checkpointing(directory.checkpoint(), directory.receivedCheckpoint(), interval))
                 : Optional.empty();
         DeferringStorage deferring = new DeferringStorage(
-                storage,
+                new TimedStorage(storage, runtime),
                 Math.min(
                         APPLIED_AHEAD_BYTES_MAX,
                         PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES)) / 32));

@@ -102,6 +102,21 @@ final class MetricNamesTest {
         }
     }
 
+    @Test
+    void theCallsToStorageAndLogAreMeasured() throws Exception {
+        try (Kvorum server = Kvorum.embedded().inMemory().port(0).start()) {
+            server.client().put("key", "v".repeat(10_000));
+            // The storage gets a batch only after the log has synced it, which the second put waits for.
+            server.client().put("other", "v");
+
+            assertThat(metrics(server))
+                    .containsPattern("kvorum_storage_bytes_total\\{method=\"apply\"} 1\\d{4}\n")
+                    .containsPattern("kvorum_wal_bytes_total\\{method=\"append\"} 1\\d{4}\n")
+                    .containsPattern("kvorum_wal_call_duration_seconds_count\\{method=\"sync\"} [1-9]")
+                    .containsPattern("kvorum_cache_capacity_bytes\\{cache=\"log\"} [1-9]");
+        }
+    }
+
     private static String metrics(Kvorum server) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(server.clientEndpoint() + "/metrics"))
                 .build();

@@ -17,6 +17,8 @@ import io.kvorum.engine.config.Upkeep;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.origin.OriginGate;
 import io.kvorum.engine.origin.OwnHistory;
+import io.kvorum.engine.timing.TimedStorage;
+import io.kvorum.engine.timing.TimedWalOpener;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.config.ConfigKey;
@@ -414,11 +416,14 @@ public final class SimulatedNode {
     private void startParts(Bootstrap bootstrap) {
         StorageFactory storageFactory = parts.storage().apply(disk);
         DeferringStorage deferring = new DeferringStorage(
-                storageFactory.create(Config.defaults(storageFactory.configKeys()), storageContext()),
+                new TimedStorage(
+                        storageFactory.create(Config.defaults(storageFactory.configKeys()), storageContext()), runtime),
                 APPLIED_AHEAD_BYTES);
         storage = watch.watch(id, deferring);
         WalFactory walFactory = parts.wal().apply(disk);
-        WalOpener wal = watch.watch(id, walFactory.create(Config.defaults(walFactory.configKeys()), walContext()));
+        WalOpener wal = watch.watch(
+                id,
+                new TimedWalOpener(walFactory.create(Config.defaults(walFactory.configKeys()), walContext()), runtime));
         ConsensusFactory consensusFactory = consensusFactory();
         PeerTransport transport = parts.peers()
                 .apply(new SimulatedPeerTransportFactory(network)

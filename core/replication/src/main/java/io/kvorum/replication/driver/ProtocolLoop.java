@@ -7,6 +7,7 @@ import io.kvorum.replication.driver.mail.Mailbox;
 import io.kvorum.replication.driver.mail.Requests;
 import io.kvorum.replication.driver.status.DriverMetrics;
 import io.kvorum.replication.driver.status.DriverStatus;
+import io.kvorum.replication.driver.status.LogCacheMeters;
 import io.kvorum.replication.driver.status.Troubles;
 import io.kvorum.replication.log.LogEntry;
 import io.kvorum.replication.message.Envelope;
@@ -16,6 +17,7 @@ import io.kvorum.replication.outcome.ProposalOutcome;
 import io.kvorum.replication.outcome.ReadState;
 import io.kvorum.replication.outcome.Ready;
 import io.kvorum.replication.outcome.RefusedForward;
+import io.kvorum.replication.protocol.Limits;
 import io.kvorum.replication.protocol.Protocol;
 import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
@@ -52,6 +54,7 @@ final class ProtocolLoop {
     private final Peers peers;
     private final DriverStatus status;
     private final DriverMetrics metrics;
+    private final LogCacheMeters logCache;
     private final Mailbox<Mail.Proposal> proposals;
     private final Requests requests;
     private final Signal signal;
@@ -96,6 +99,9 @@ final class ProtocolLoop {
         this.peers = peers;
         this.status = status;
         this.metrics = metrics;
+        this.logCache = new LogCacheMeters(
+                runtime.metrics(),
+                Limits.of(settings.electionTicks(), settings.pendingBytesMax()).cacheBytesMax());
         this.proposals = proposals;
         this.requests = requests;
         this.signal = signal;
@@ -139,6 +145,7 @@ final class ProtocolLoop {
     /** Entries were read from the log for a follower. */
     void fetched(MemberId follower, List<LogEntry> entries) {
         if (!stopped) {
+            logCache.addMisses(entries.size());
             core.fetched(follower, entries);
             work();
         }
@@ -229,6 +236,7 @@ final class ProtocolLoop {
     private Optional<Ready> takeReady() {
         Optional<Ready> ready = core.takeReady(writer.hasRoom(), delivery.room());
         status.publish(core);
+        logCache.publishHits(core.logCacheHits());
         delivery.logDurable(core.settledIndex());
         return ready;
     }

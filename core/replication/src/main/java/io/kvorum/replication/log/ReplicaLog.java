@@ -29,6 +29,7 @@ public final class ReplicaLog {
     private long nextToStore;
     private long pendingBytes;
     private long leadBytesMax;
+    private long cacheHits;
 
     /** Size of the entries that are handed out, but not stored. */
     private long leadBytes;
@@ -269,7 +270,14 @@ public final class ReplicaLog {
     }
 
     public List<LogEntry> slice(long from, long to, long bytesMax) {
-        return window.slice(from, to, bytesMax, Integer.MAX_VALUE);
+        List<LogEntry> entries = window.slice(from, to, bytesMax, Integer.MAX_VALUE);
+        cacheHits += entries.size();
+        return entries;
+    }
+
+    /** The number of entries that {@link #slice} has returned. */
+    public long cacheHits() {
+        return cacheHits;
     }
 
     /** The durable log gave up everything up to {@code index}. */

@@ -385,6 +385,11 @@ public abstract class Protocol {
         return member.log().pendingBytes();
     }
 
+    /** The number of entries that were taken from memory for followers. */
+    public final long logCacheHits() {
+        return member.log().cacheHits();
+    }
+
     public final long lastIndex() {
         return member.log().lastIndex();
     }

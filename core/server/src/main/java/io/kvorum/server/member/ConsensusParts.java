@@ -1,5 +1,6 @@
 package io.kvorum.server.member;
 
+import io.kvorum.engine.timing.TimedWalOpener;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.RequestSizes;
@@ -76,7 +77,7 @@ public record ConsensusParts(Configuration configuration, DataDirectory director
                         setting.origin().place()));
         WalOpener opener = part.call(() -> ((WalFactory) part.factory()).create(configuration.of(part), context));
         return new DurabilityCheck(
-                replay -> part.call(() -> opener.open(replay)),
+                new TimedWalOpener(replay -> part.call(() -> opener.open(replay)), runtime),
                 part.name(),
                 storage,
                 configuration.parts().storage().name());

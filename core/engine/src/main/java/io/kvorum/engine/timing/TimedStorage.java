@@ -1,0 +1,156 @@
+package io.kvorum.engine.timing;
+
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.storage.KeyRange;
+import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.RowCursor;
+import io.kvorum.spi.storage.RowSource;
+import io.kvorum.spi.storage.RowVisitor;
+import io.kvorum.spi.storage.SortedRows;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.storage.StorageImages;
+import io.kvorum.spi.storage.StorageSnapshot;
+import io.kvorum.spi.storage.StorageStats;
+import io.kvorum.spi.storage.WriteBatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Measures the calls to a storage. It must wrap the plug-in directly, so that it measures nothing else. */
+public final class TimedStorage extends StorageDecorator {
+    private final StorageMeters meters;
+
+    public TimedStorage(StorageBackend backend, NodeRuntime runtime) {
+        super(backend);
+        this.meters = new StorageMeters(runtime);
+    }
+
+    @Override
+    public void apply(WriteBatch batch) {
+        meters.apply.count(batch.size(), batch.bytes());
+        long begun = meters.apply.timer().now();
+        try {
+            backend.apply(batch);
+        } finally {
+            meters.apply.timer().end(begun);
+        }
+    }
+
+    @Override
+    public CompletionStage<Void> flush() {
+        return meters.flush.untilComplete(() -> meters.flushCall.call(backend::flush));
+    }
+
+    @Override
+    public @Nullable Bytes get(Keyspace keyspace, Bytes key) {
+        return get(backend, keyspace, key, meters.get);
+    }
+
+    static @Nullable Bytes get(RowSource source, Keyspace keyspace, Bytes key, DataMeter meter) {
+        long begun = meter.timer().now();
+        Bytes value;
+        try {
+            value = source.get(keyspace, key);
+        } finally {
+            meter.timer().end(begun);
+        }
+        if (value != null) {
+            meter.count(1, key.length() + (long) value.length());
+        }
+        return value;
+    }
+
+    @Override
+    public void getAll(Keyspace keyspace, List<Bytes> keys, RowVisitor visitor) {
+        CountingVisitor counting = new CountingVisitor(visitor);
+        long begun = meters.getAll.timer().now();
+        try {
+            backend.getAll(keyspace, keys, counting);
+        } finally {
+            meters.getAll.timer().end(begun);
+            meters.getAll.count(counting.rows, counting.bytes);
+        }
+    }
+
+    @Override
+    public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
+        return meters.scans.open(() -> backend.scan(keyspace, range, descending, limit));
+    }
+
+    @Override
+    public StorageSnapshot snapshot() {
+        return new TimedSnapshot(meters.snapshot.call(backend::snapshot), meters);
+    }
+
+    @Override
+    public LoadedRows load(SortedRows rows) {
+        return new TimedLoad(meters.load.timer().call(() -> backend.load(new CountedRows(rows, meters.load))), meters);
+    }
+
+    @Override
+    public void replaceAll(SortedRows rows) {
+        meters.replaceAll.timer().run(() -> backend.replaceAll(new CountedRows(rows, meters.replaceAll)));
+    }
+
+    @Override
+    public Optional<StorageImages> images() {
+        return backend.images().map(images -> new TimedImages(images, meters));
+    }
+
+    @Override
+    public CompletionStage<Void> defragment() {
+        return meters.defragment.untilComplete(backend::defragment);
+    }
+
+    @Override
+    public StorageStats stats() {
+        return meters.stats.call(backend::stats);
+    }
+
+    private static final class CountingVisitor implements RowVisitor {
+        private final RowVisitor visitor;
+        private long rows;
+        private long bytes;
+
+        CountingVisitor(RowVisitor visitor) {
+            this.visitor = visitor;
+        }
+
+        @Override
+        public void row(Bytes key, Bytes value) {
+            rows++;
+            bytes += key.length() + (long) value.length();
+            visitor.row(key, value);
+        }
+    }
+
+    private record CountedRows(SortedRows rows, DataMeter meter) implements SortedRows {
+        @Override
+        public boolean next() {
+            boolean found = rows.next();
+            if (found) {
+                meter.count(1, rows.key().length() + (long) rows.value().length());
+            }
+            return found;
+        }
+
+        @Override
+        public Keyspace keyspace() {
+            return rows.keyspace();
+        }
+
+        @Override
+        public Bytes key() {
+            return rows.key();
+        }
+
+        @Override
+        public Bytes value() {
+            return rows.value();
+        }
+    }
+}

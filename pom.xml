@@ -177,6 +177,9 @@
     <!-- storage-rocksdb, which is not in the archive -->
     <rocksdb.version>11.8.1</rocksdb.version>
 
+    <!-- The example storage in e2e, which is not shipped -->
+    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+
     <!-- archive-s3, an optional plug-in -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
 
@@ -583,6 +586,11 @@
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite-jdbc.version}</version>
       </dependency>
       <!-- The AWS SDK, on the JDK's HTTP client instead of Apache's and Netty -->
       <dependency>

@@ -247,6 +247,12 @@
       <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the example storage on SQLite -->
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- A client program as users write it. It runs on the same Netty and gRPC as the server -->
     <dependency>
       <groupId>io.etcd</groupId>

@@ -37,7 +37,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
     private ServerOptions servers = new ServerOptions();
 
     @Mixin
-    private EndpointOptions endpoints = new EndpointOptions();
+    private RunningClusterOptions endpoints = new RunningClusterOptions();
 
     @Option(names = "--output", description = "Directory for the report, plots and logs (default: ${DEFAULT-VALUE}).")
     private Path output = Path.of("target", "kubernetes");
@@ -87,7 +87,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
         }
         progress.println(scenario.describe());
         List<RunResult> results = new ArrayList<>();
-        if (!endpoints.urls.isEmpty()) {
+        if (!endpoints.connection.urls().isEmpty()) {
             RunResult result = new RunResult("cluster");
             attempt(results, result, () -> measureRunningCluster(result));
         }
@@ -110,11 +110,11 @@ final class KubernetesBenchmark implements Callable<Integer> {
 
     private void validate() {
         scenario.validate();
-        endpoints.validate();
-        if (endpoints.urls.isEmpty() == servers.commands(1).isEmpty()) {
+        endpoints.connection.validate();
+        if (endpoints.connection.urls().isEmpty() == servers.commands(1).isEmpty()) {
             throw new IllegalArgumentException("use either --endpoints, or --kvorum, --etcd and --server");
         }
-        if (servers.catchUpMebibytes > 0 && !endpoints.urls.isEmpty()) {
+        if (servers.catchUpMebibytes > 0 && !endpoints.connection.urls().isEmpty()) {
             throw new IllegalArgumentException("--catch-up kills a member, so it cannot be used with --endpoints");
         }
     }

@@ -14,7 +14,7 @@ final class RunningCluster implements Target, AutoCloseable {
     /** Tokens expire, by default after five minutes. */
     private static final long LOGIN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final EndpointOptions options;
+    private final RunningClusterOptions options;
     private final StoreClient client;
     private final String prefix;
     private final long initialBytes;
@@ -23,7 +23,7 @@ final class RunningCluster implements Target, AutoCloseable {
     private long lastLoginNanos = System.nanoTime();
 
     /** @throws IllegalStateException if the initial data would not fit */
-    RunningCluster(EndpointOptions options, Scenario scenario) {
+    RunningCluster(RunningClusterOptions options, Scenario scenario) {
         this.options = options;
         prefix = options.prefix + UUID.randomUUID() + "/";
         client = options.connect();

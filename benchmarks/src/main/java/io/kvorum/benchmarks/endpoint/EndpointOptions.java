@@ -1,26 +1,30 @@
-package io.kvorum.benchmarks.kubernetes;
+package io.kvorum.benchmarks.endpoint;
 
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.kvorum.api.etcdserverpb.AuthenticateRequest;
+import io.kvorum.benchmarks.load.LoadConnections;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The command-line options for a cluster that is already running. */
-final class EndpointOptions {
+/** The command-line options for connecting to a running server. */
+public final class EndpointOptions {
     private static final String PASSWORD_VARIABLE = "ETCDCTL_PASSWORD";
 
     @Option(
             names = "--endpoints",
             split = ",",
             paramLabel = "URL",
-            description = "Measures this running cluster instead of starting servers.")
-    List<URI> urls = List.of();
+            description = "The client URLs of a running etcd or Kvorum.")
+    private List<URI> urls = List.of();
 
     @Option(
             names = "--cacert",
@@ -40,25 +44,16 @@ final class EndpointOptions {
             description = "Logs in as this user. The password may be in " + PASSWORD_VARIABLE + " instead.")
     private @Nullable String user;
 
-    @Option(
-            names = "--prefix",
-            description =
-                    "Each run writes below a new, random directory under this prefix (default: ${DEFAULT-VALUE}).")
-    String prefix = "/kvorum-benchmark/";
+    public List<URI> urls() {
+        return urls;
+    }
 
-    @Option(
-            names = "--allow-compaction",
-            description =
-                    "Compacts the running cluster. This discards the history of ALL its keys, not only the run's.")
-    boolean allowCompaction;
+    public boolean hasCertificate() {
+        return certificate != null;
+    }
 
-    @Option(
-            names = "--quota-bytes",
-            description = "The cluster's quota, if its status does not report one (default: ${DEFAULT-VALUE}).")
-    long quotaBytes = 2L << 30;
-
-    /** @throws IllegalArgumentException if the options contradict each other */
-    void validate() {
+    /** Throws {@link IllegalArgumentException} if the options contradict each other. */
+    public void validate() {
         boolean tlsFiles = caBundle != null || certificate != null;
         for (URI url : urls) {
             boolean https = "https".equals(url.getScheme());
@@ -78,24 +73,36 @@ final class EndpointOptions {
         }
     }
 
-    /** Spreads the connections over the endpoints. */
-    StoreClient connect() {
-        SslContext tls = tls();
-        return new StoreClient(i -> {
+    /** Validates the options, and spreads the connections over the endpoints. */
+    public Endpoint connect(int connections) {
+        if (urls.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--endpoints is missing; give the server's URL, such as http://127.0.0.1:2379");
+        }
+        validate();
+        return new Endpoint(new LoadConnections(connections, builders()), login());
+    }
+
+    /** Returns the address and the security settings of each connection, by its number. */
+    public IntFunction<NettyChannelBuilder> builders() {
+        SslContext tls = urls.stream().anyMatch(url -> url.getScheme().equals("https")) ? tls() : null;
+        return i -> {
             URI url = urls.get(i % urls.size());
             NettyChannelBuilder builder =
                     NettyChannelBuilder.forTarget("dns:///" + url.getHost() + ":" + url.getPort());
             return url.getScheme().equals("https") ? builder.sslContext(tls) : builder.usePlaintext();
-        });
+        };
     }
 
-    /** Does nothing without {@code --user}. */
-    void logIn(StoreClient client) {
-        if (user != null) {
-            String[] parts = user.split(":", 2);
-            client.logIn(
-                    parts[0], parts.length == 2 ? parts[1] : System.getenv().getOrDefault(PASSWORD_VARIABLE, ""));
-        }
+    /** Empty without {@code --user}. */
+    public Optional<AuthenticateRequest> login() {
+        return Optional.ofNullable(user)
+                .map(text -> text.split(":", 2))
+                .map(parts -> AuthenticateRequest.newBuilder()
+                        .setName(parts[0])
+                        .setPassword(
+                                parts.length == 2 ? parts[1] : System.getenv().getOrDefault(PASSWORD_VARIABLE, ""))
+                        .build());
     }
 
     private SslContext tls() {

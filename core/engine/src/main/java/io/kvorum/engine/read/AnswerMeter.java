@@ -69,6 +69,13 @@ final class AnswerMeter implements RowMeter {
     }
 
     @Override
+    public void release(int bytes) {
+        expected--;
+        collected--;
+        used -= bytes + ROW_BYTES;
+    }
+
+    @Override
     public void add(int bytes) {
         collected++;
         used += bytes + ROW_BYTES;

@@ -1,6 +1,7 @@
 package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.row.RowMeter;
@@ -32,12 +33,12 @@ final class CachedMoments implements Moments {
             }
 
             @Override
-            Selection select(KeyInterval interval, long at, int changesSeen, boolean descending, long limit) {
+            Selection select(KeyInterval interval, long at, int changesSeen, Criteria criteria, long limit) {
                 return spend(store.select(
                         interval,
                         at,
                         changesSeen,
-                        descending,
+                        criteria,
                         Math.min(limit, rowsLeft + 1L),
                         leavesLeft,
                         RowMeter.NONE));

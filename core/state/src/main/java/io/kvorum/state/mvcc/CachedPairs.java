@@ -1,6 +1,7 @@
 package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
@@ -41,7 +42,7 @@ final class CachedPairs implements PairSource {
     }
 
     @Override
-    public Selection select(KeyInterval interval, long atRevision, boolean descending, long limit) {
+    public Selection select(KeyInterval interval, long atRevision, Criteria criteria, long limit) {
         if (isReplaced()) {
             return null;
         }
@@ -50,7 +51,7 @@ final class CachedPairs implements PairSource {
                 interval,
                 at,
                 IndexLeaf.ALL_CHANGES,
-                descending,
+                criteria,
                 Math.min(limit, rowsMax + 1L),
                 LEAVES_MAX,
                 RowMeter.NONE);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.spi.storage.StorageException;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.row.RowMeter;
@@ -64,14 +65,19 @@ public final class HeldMoments implements AutoCloseable {
             }
 
             @Override
-            Selection select(KeyInterval interval, long at, int changesSeen, boolean descending, long limit) {
-                return standing(
-                        () -> store.select(interval, at, changesSeen, descending, limit, Integer.MAX_VALUE, meter));
+            Selection select(KeyInterval interval, long at, int changesSeen, Criteria criteria, long limit) {
+                return MvccStore.present(standing(
+                        () -> store.select(interval, at, changesSeen, criteria, limit, Integer.MAX_VALUE, meter)));
             }
 
             @Override
             public List<ByteString> rows(Selection selection) {
                 return MvccStore.present(standing(() -> store.rowReader().rows(selection, null, meter)));
+            }
+
+            @Override
+            public void release(ByteString row) {
+                meter.release(row.size());
             }
 
             @Override

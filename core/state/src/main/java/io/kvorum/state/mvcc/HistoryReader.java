@@ -9,6 +9,7 @@ import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.state.mvcc.index.ChangeSelection;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
@@ -138,7 +139,7 @@ final class HistoryReader implements History {
                         KeyInterval.single(key),
                         revision,
                         IndexLeaf.ALL_CHANGES,
-                        false,
+                        Criteria.byKey(false),
                         1,
                         Integer.MAX_VALUE,
                         RowMeter.NONE);

@@ -3,6 +3,7 @@ package io.kvorum.state.mvcc;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
@@ -35,7 +36,7 @@ abstract class Moment implements PairSource {
     }
 
     @Override
-    public final Selection select(KeyInterval interval, long atRevision, boolean descending, long limit) {
+    public final Selection select(KeyInterval interval, long atRevision, Criteria criteria, long limit) {
         // One that the request names was checked before the command was executed.
         long at = atRevision > 0 ? atRevision : revision;
         int changesSeen = at == revision ? changes : IndexLeaf.ALL_CHANGES;
@@ -48,9 +49,9 @@ abstract class Moment implements PairSource {
                             + ", which its response was read from, has since been compacted",
                     Retry.UNKNOWN_OUTCOME);
         }
-        return select(interval, at, changesSeen, descending, limit);
+        return select(interval, at, changesSeen, criteria, limit);
     }
 
     /** @param changesSeen how many changes of the revision {@code at} are seen */
-    abstract Selection select(KeyInterval interval, long at, int changesSeen, boolean descending, long limit);
+    abstract Selection select(KeyInterval interval, long at, int changesSeen, Criteria criteria, long limit);
 }

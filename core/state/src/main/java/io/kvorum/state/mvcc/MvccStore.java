@@ -1,7 +1,6 @@
 package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
-import io.kvorum.api.answer.Rows;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.spi.runtime.Metrics;
@@ -9,11 +8,14 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.mvcc.index.Criteria;
+import io.kvorum.state.mvcc.index.FilteredScan;
 import io.kvorum.state.mvcc.index.FoundRevision;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.IndexMemory;
 import io.kvorum.state.mvcc.index.KeyIndex;
 import io.kvorum.state.mvcc.index.PagedSelections;
+import io.kvorum.state.mvcc.index.PastPairs;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.Change;
 import io.kvorum.state.mvcc.key.ChangeQuery;
@@ -64,6 +66,7 @@ public final class MvccStore implements History {
     private final HistoryReader historyReader;
     private final HistoryReader retainedHistory;
     private final PagedSelections pages = new PagedSelections(index);
+    private final PastPairs pastPairs = new PastPairs(this::compactRevision);
 
     private volatile long published = FIRST_REVISION;
     private volatile long publishedCompactRevision = NEVER_COMPACTED;
@@ -86,7 +89,7 @@ public final class MvccStore implements History {
         this.spilled = new SpilledRows(backend);
         this.written = new RowCache(rowCacheBytes / 2);
         this.fetched = new FetchedRows(rowCacheBytes / 2);
-        this.rowReader = new RowReader(backend, written, fetched);
+        this.rowReader = new RowReader(backend, written, fetched, pastPairs);
         this.compaction = new Compaction(index);
         this.metrics = new MvccMetrics(metrics, this, compaction);
         this.hasher = new KeyHasher(this, backend, index);
@@ -125,6 +128,7 @@ public final class MvccStore implements History {
         hasher.forget();
         compactRevision = compaction.restore(backend);
         current = Math.max(Math.max(FIRST_REVISION, compactRevision), history.newest());
+        pastPairs.restoredAt(current);
         history.leases().forEach((key, lease) -> attachments.attached(key.bytes(), lease));
         published = current;
         publishedCompactRevision = compactRevision;
@@ -461,7 +465,7 @@ public final class MvccStore implements History {
     }
 
     /**
-     * Finds pairs; null if more than {@code leavesMax} leaves would have to be looked at.
+     * Finds pairs; null if more than {@code leavesMax} leaves would have to be looked at, or a row is gone. With such a bound, it never blocks.
      *
      * @param changesSeen how many changes of {@code revision} itself are seen
      */
@@ -469,18 +473,21 @@ public final class MvccStore implements History {
             KeyInterval interval,
             long revision,
             int changesSeen,
-            boolean descending,
+            Criteria criteria,
             long limit,
             int leavesMax,
             RowMeter meter) {
         metrics.search();
-        if (interval.isSingle()) {
+        if (interval.isSingle() && criteria.isByKeyOnly()) {
             Selection selection = new Selection(revision, changesSeen, Math.min(limit, 1), 1);
             index.visitKey(interval.from(), selection);
             return selection;
         }
         Selection selection = new Selection(revision, changesSeen, limit, leavesMax).meteredBy(meter::select);
-        if (descending) {
+        if (!criteria.isByKeyOnly()) {
+            return new FilteredScan(criteria, selection, leavesMax == Integer.MAX_VALUE ? rowReader : pastPairs)
+                    .run(index, interval);
+        } else if (criteria.descending()) {
             index.descend(interval.from(), interval.to(), selection::descending);
         } else {
             index.ascend(interval.from(), interval.to(), selection::ascending);
@@ -507,7 +514,7 @@ public final class MvccStore implements History {
     }
 
     /**
-     * The pair of a key as of a revision, or null. May block for the disk if the key was changed since.
+     * The pair of a key as of a revision, or null. May block for the disk if the key was deleted since.
      *
      * @param since the reader's epoch
      */
@@ -519,13 +526,11 @@ public final class MvccStore implements History {
         if (slot < 0 || !leaf.find(slot, revision, found)) {
             return null;
         }
-        if (found.version != 0) {
-            return new PairState(found.main, found.sub, found.createRevision, found.version);
+        if (!rowReader.complete(leaf, slot, found)) {
+            requireReadable(revision, since);
+            present(null);
         }
-        ByteString row = rowReader.row(found.main, found.sub);
-        requireReadable(revision, since);
-        present(row);
-        return new PairState(found.main, found.sub, Rows.createRevision(row), Rows.version(row));
+        return new PairState(found.main, found.sub, found.createRevision, found.version);
     }
 
     ContentEpoch epoch() {

@@ -1,6 +1,7 @@
 package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import java.util.List;
@@ -26,13 +27,21 @@ public interface PairSource {
     boolean isReplaced();
 
     /**
-     * Finds the pairs of an interval. Does not block.
+     * Finds the pairs of an interval that match. May block for the disk, but only to filter or sort keys that have been deleted
+     * since the revision: see {@link io.kvorum.state.mvcc.index.PastPairs}.
      *
      * @param revision as of which revision; 0 or less for the newest (R33)
-     * @param descending from the end of the interval to its start
-     * @param limit pairs at most, not negative; counting goes on beyond it (R29)
+     * @param limit pairs at most; counting goes on beyond it (R29). May be 0 only if the criteria are by key only
      */
-    Selection select(KeyInterval interval, long revision, boolean descending, long limit);
+    Selection select(KeyInterval interval, long revision, Criteria criteria, long limit);
+
+    /** The same for all pairs, in the order of their keys. Does not block. */
+    default Selection select(KeyInterval interval, long revision, boolean descending, long limit) {
+        return select(interval, revision, Criteria.byKey(descending), limit);
+    }
+
+    /** Tells the meter, if there is one, that the reader has dropped one of its {@link #rows}. */
+    default void release(ByteString row) {}
 
     /** The pairs in wire form, in the order of the selection. May block for the disk. */
     List<ByteString> rows(Selection selection);

@@ -1,6 +1,7 @@
 package io.kvorum.state.mvcc;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
@@ -41,15 +42,16 @@ final class PublishedView implements ReadView {
     }
 
     @Override
-    public Selection select(KeyInterval interval, long atRevision, boolean descending, long limit) {
+    public Selection select(KeyInterval interval, long atRevision, Criteria criteria, long limit) {
         long at = MvccStore.checkedRevision(atRevision, revision, compactRevision());
-        if (!descending && limit < Long.MAX_VALUE && !interval.isSingle() && !interval.isEmpty()) {
+        boolean isPage = criteria.isByKeyOnly() && !criteria.descending() && limit < Long.MAX_VALUE;
+        if (isPage && !interval.isSingle() && !interval.isEmpty()) {
             return store.readable(at, since, () -> store.page(interval, at, limit, since, meter));
         }
-        return store.readable(
+        return MvccStore.present(store.readable(
                 at,
                 since,
-                () -> store.select(interval, at, IndexLeaf.ALL_CHANGES, descending, limit, Integer.MAX_VALUE, meter));
+                () -> store.select(interval, at, IndexLeaf.ALL_CHANGES, criteria, limit, Integer.MAX_VALUE, meter)));
     }
 
     @Override
@@ -67,6 +69,11 @@ final class PublishedView implements ReadView {
     public List<ByteString> rows(Selection selection) {
         return MvccStore.present(store.readable(
                 selection.revision(), since, () -> store.rowReader().rows(selection, null, meter)));
+    }
+
+    @Override
+    public void release(ByteString row) {
+        meter.release(row.size());
     }
 
     @Override

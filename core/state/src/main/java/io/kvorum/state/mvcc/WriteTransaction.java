@@ -3,6 +3,7 @@ package io.kvorum.state.mvcc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.kvorum.api.answer.Rows;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.IndexEntry;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.Selection;
@@ -67,9 +68,9 @@ public final class WriteTransaction implements ReadView {
     }
 
     @Override
-    public Selection select(KeyInterval interval, long revision, boolean descending, long limit) {
+    public Selection select(KeyInterval interval, long revision, Criteria criteria, long limit) {
         long at = MvccStore.checkedRevision(revision, revision(), compactRevision());
-        return store.select(interval, at, IndexLeaf.ALL_CHANGES, descending, limit, Integer.MAX_VALUE, RowMeter.NONE);
+        return store.select(interval, at, IndexLeaf.ALL_CHANGES, criteria, limit, Integer.MAX_VALUE, RowMeter.NONE);
     }
 
     @Override

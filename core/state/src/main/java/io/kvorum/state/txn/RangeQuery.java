@@ -12,10 +12,10 @@ import io.kvorum.api.etcdserverpb.RangeRequest.SortTarget;
 import io.kvorum.state.mvcc.MvccStore;
 import io.kvorum.state.mvcc.PairSource;
 import io.kvorum.state.mvcc.ReadView;
+import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import io.kvorum.state.mvcc.row.RowMeter;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -83,71 +83,26 @@ public final class RangeQuery {
             return counted == null ? null : new RangeAnswer(at, List.of(), false, counted.count());
         }
         long limit = request.getLimit() > 0 ? request.getLimit() : ALL;
-        boolean byKey = request.getSortTarget() == SortTarget.KEY;
-        boolean descending = request.getSortOrder() == SortOrder.DESCEND;
-        if (!hasFilters(request) && byKey) {
-            Selection selection = view.select(interval, request.getRevision(), descending, limit);
-            List<ByteString> rows = rows(view, selection, !request.getKeysOnly());
-            return rows == null ? null : new RangeAnswer(at, rows, selection.count() > limit, selection.count());
-        }
-        return sorted(view, request, at, interval, limit);
-    }
-
-    private static RangeAnswer sorted(
-            PairSource view, RangeRequest request, Header header, KeyInterval interval, long limit) {
-        // Without an order the limit counts in key order, before sorting (R24).
-        boolean early = !hasFilters(request) && request.getSortOrder() == SortOrder.NONE && limit < ALL;
-        Selection selection = view.select(interval, request.getRevision(), false, early ? limit + 1 : ALL);
+        Criteria criteria = RangeCriteria.of(request, limit);
+        boolean byValue = request.getSortTarget() == SortTarget.VALUE;
+        Selection selection = view.select(interval, request.getRevision(), criteria, byValue ? ALL : limit);
         if (selection == null) {
             return null;
         }
-        long count = selection.count();
-        long newest = request.getMaxModRevision() == 0 ? ALL : request.getMaxModRevision();
-        selection.retainModRevisions(
-                request.getMinModRevision() == 0 ? Long.MIN_VALUE : request.getMinModRevision(), newest);
-        boolean needsValues = !request.getKeysOnly() || request.getSortTarget() == SortTarget.VALUE;
-        List<ByteString> fetched = rows(view, selection, needsValues);
-        if (fetched == null) {
-            return null;
+        if (!byValue) {
+            List<ByteString> rows =
+                    request.getKeysOnly() ? view.rowsWithoutValue(selection, true) : view.rows(selection);
+            return rows == null ? null : new RangeAnswer(at, rows, selection.hasMore(), selection.count());
         }
-        List<ByteString> rows = new ArrayList<>(fetched);
-        retainCreateRevisions(rows, request);
-        sort(rows, request);
-        boolean more = rows.size() > limit;
-        List<ByteString> page = more ? rows.subList(0, (int) limit) : rows;
-        if (request.getKeysOnly() && needsValues) {
-            page = page.stream().map(Rows::withoutValue).toList();
+        List<ByteString> rows = ValueSort.first(view, selection, order(request), limit);
+        if (rows != null && request.getKeysOnly()) {
+            rows = rows.stream().map(Rows::withoutValue).toList();
         }
-        return new RangeAnswer(header, page, more, count);
+        return rows == null ? null : new RangeAnswer(at, rows, selection.size() > limit, selection.count());
     }
 
-    private static List<ByteString> rows(PairSource view, Selection selection, boolean withValue) {
-        if (selection == null) {
-            return null;
-        }
-        return withValue ? view.rows(selection) : view.rowsWithoutValue(selection, true);
-    }
-
-    private static boolean hasFilters(RangeRequest request) {
-        return request.getMinModRevision() != 0
-                || request.getMaxModRevision() != 0
-                || request.getMinCreateRevision() != 0
-                || request.getMaxCreateRevision() != 0;
-    }
-
-    private static void retainCreateRevisions(List<ByteString> rows, RangeRequest request) {
-        long lowest = request.getMinCreateRevision();
-        long highest = request.getMaxCreateRevision();
-        if (lowest != 0) {
-            rows.removeIf(row -> Rows.createRevision(row) < lowest);
-        }
-        if (highest != 0) {
-            rows.removeIf(row -> Rows.createRevision(row) > highest);
-        }
-    }
-
-    /** Sorts by the target of the request; ascending unless it says otherwise. */
-    static void sort(List<ByteString> rows, RangeRequest request) {
+    /** The order of rows by the target of the request; ascending unless it says otherwise. */
+    static Comparator<ByteString> order(RangeRequest request) {
         Comparator<ByteString> order = switch (request.getSortTarget()) {
             case KEY -> Comparator.comparing(Rows::key, ByteString.unsignedLexicographicalComparator());
             case VERSION -> Comparator.comparingLong(Rows::version);
@@ -156,9 +111,6 @@ public final class RangeQuery {
             case VALUE -> Comparator.comparing(Rows::value, ByteString.unsignedLexicographicalComparator());
             case UNRECOGNIZED -> throw new IllegalStateException("unchecked sort target");
         };
-        boolean descending = request.getSortOrder() == SortOrder.DESCEND;
-        if (request.getSortTarget() != SortTarget.KEY || descending) {
-            rows.sort(descending ? order.reversed() : order);
-        }
+        return request.getSortOrder() == SortOrder.DESCEND ? order.reversed() : order;
     }
 }

@@ -122,7 +122,7 @@ public final class RangeStream {
             return rows;
         }
         List<ByteString> sorted = new ArrayList<>(rows);
-        RangeQuery.sort(sorted, request);
+        sorted.sort(RangeQuery.order(request));
         return request.getKeysOnly() ? sorted.stream().map(Rows::withoutValue).toList() : sorted;
     }
 

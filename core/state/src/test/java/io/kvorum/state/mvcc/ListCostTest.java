@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.answer.Rows;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.state.mvcc.index.Criteria;
+import io.kvorum.state.mvcc.index.Criteria.Bounds;
+import io.kvorum.state.mvcc.index.Criteria.Order;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.mvcc.key.KeyInterval;
 import java.util.List;
@@ -77,6 +80,35 @@ class ListCostTest {
             assertThat(rows.get(i).toByteArray())
                     .isEqualTo(Rows.encode(ByteString.copyFromUtf8(key(i)), 2 + i, 2 + i, 1, ByteString.EMPTY, 0));
         }
+    }
+
+    @Test
+    void theHeadOfAQueueIsFoundWithoutLookingAtEachDeletedKey() {
+        fill(fixture, KEYS, "v");
+        for (int i = 0; i < KEYS - 1; i++) {
+            fixture.delete(key(i));
+        }
+        ReadView view = fixture.store().view();
+        Criteria oldest = new Criteria(Order.CREATE_REVISION, false, Bounds.ANY, Bounds.ANY, Long.MAX_VALUE);
+
+        assertThat(List.of(select(from(0), 0, 1), view.first(from(0), 0, 1), view.select(from(0), 0, oldest, 1)))
+                .allSatisfy(head -> {
+                    assertThat(head.modRevision(0)).isEqualTo(KEYS + 1);
+                    assertThat(head.keysSeen()).isLessThan(200);
+                });
+    }
+
+    @Test
+    void r32_changedKeysAreFoundWithoutLookingAtEachKey() {
+        long revision = fill(fixture, KEYS, "v");
+        fixture.put(key(KEYS / 2), "w");
+        Criteria changed = new Criteria(Order.KEY, false, Bounds.of(revision + 1, 0), Bounds.ANY, Long.MAX_VALUE);
+
+        Selection selection = fixture.store().view().select(from(0), 0, changed, Long.MAX_VALUE);
+
+        assertThat(selection.size()).isEqualTo(1);
+        assertThat(selection.count()).isEqualTo(KEYS);
+        assertThat(selection.keysSeen()).isLessThan(200);
     }
 
     @Test

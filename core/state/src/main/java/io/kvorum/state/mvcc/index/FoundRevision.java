@@ -5,7 +5,7 @@ public final class FoundRevision {
     public long main;
     public int sub;
 
-    /** Revision that made the incarnation; 0 if the revision is not the newest of its key, as only its row knows it. */
+    /** Revision that made the incarnation; 0 if the revision is not the newest of its key: see {@link PairFields}. */
     public long createRevision;
 
     /** 0 if the revision is not the newest of its key. */

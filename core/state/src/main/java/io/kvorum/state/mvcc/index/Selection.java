@@ -17,6 +17,11 @@ public final class Selection {
     private final long limit;
     private final int leavesMax;
     private long count;
+
+    /** Pairs that passed the filters of a {@link FilteredScan}; -1 without one. */
+    private long matches = -1;
+
+    private long keysSeen;
     private int size;
     private long[] mains;
     private int[] subs;
@@ -69,25 +74,28 @@ public final class Selection {
         return mains[index];
     }
 
-    /** Drops pairs that were last changed outside of the bounds, both included (R32). */
-    public void retainModRevisions(long lowest, long highest) {
-        int kept = 0;
-        for (int i = 0; i < size; i++) {
-            if (mains[i] >= lowest && mains[i] <= highest) {
-                mains[kept] = mains[i];
-                subs[kept] = subs[i];
-                leaves[kept] = leaves[i];
-                slots[kept++] = slots[i];
-            }
+    /** Whether the limit has left out pairs that match (R28). */
+    public boolean hasMore() {
+        return (matches < 0 ? count : matches) > limit;
+    }
+
+    /** The pairs from one position, inclusive, to another, exclusive. */
+    public Selection slice(int from, int to) {
+        if (from == 0 && to == size) {
+            return this;
         }
-        size = kept;
+        Selection slice = new Selection(revision, changesSeen, to - from, leavesMax);
+        for (int i = from; i < to; i++) {
+            slice.add(mains[i], subs[i], leaves[i], slots[i]);
+        }
+        return slice;
     }
 
     public int subRevision(int index) {
         return subs[index];
     }
 
-    /** The leaf in which the pair was the newest of its key when it was selected, or null if it was an older one. */
+    /** The leaf in which the pair was found. */
     public IndexLeaf leaf(int index) {
         return leaves[index];
     }
@@ -106,6 +114,30 @@ public final class Selection {
         return Math.max(1, leavesSeen);
     }
 
+    /** Keys that were looked at one by one, including deleted ones. */
+    public long keysSeen() {
+        return keysSeen;
+    }
+
+    long limit() {
+        return limit;
+    }
+
+    void setMatches(long matches) {
+        this.matches = matches;
+    }
+
+    /** Returns false if the selection is now aborted. */
+    boolean chargeLeaves(int leaves) {
+        leavesSeen += leaves;
+        return !isAborted();
+    }
+
+    /** Tells the meter how many bytes the selection needs in all. */
+    void reserve(long bytes) {
+        beforeGrowing.accept(bytes);
+    }
+
     /**
      * Completes a selection made by {@link #first}.
      *
@@ -120,17 +152,19 @@ public final class Selection {
     /** As {@link #ascending}, but it ends at the limit and does not count what lies behind. */
     public boolean first(IndexLeaf leaf, byte[] order, int from, int to) {
         leavesSeen++;
-        for (int i = from; i < to && size < limit; i++) {
-            visit(leaf, order[i]);
+        if (!countWhole(leaf, order, from, to, true)) {
+            for (int i = from; i < to && size < limit; i++) {
+                visit(leaf, order[i]);
+            }
         }
         return size < limit;
     }
 
     public boolean ascending(IndexLeaf leaf, byte[] order, int from, int to) {
-        if (++leavesSeen > leavesMax) {
+        if (!chargeLeaves(1)) {
             return false;
         }
-        if (!countWhole(leaf, order, from, to)) {
+        if (!countWhole(leaf, order, from, to, size < limit)) {
             for (int i = from; i < to; i++) {
                 visit(leaf, order[i]);
             }
@@ -139,10 +173,10 @@ public final class Selection {
     }
 
     public boolean descending(IndexLeaf leaf, byte[] order, int from, int to) {
-        if (++leavesSeen > leavesMax) {
+        if (!chargeLeaves(1)) {
             return false;
         }
-        if (!countWhole(leaf, order, from, to)) {
+        if (!countWhole(leaf, order, from, to, size < limit)) {
             for (int i = to - 1; i >= from; i--) {
                 visit(leaf, order[i]);
             }
@@ -150,36 +184,53 @@ public final class Selection {
         return true;
     }
 
-    private boolean countWhole(IndexLeaf leaf, byte[] order, int from, int to) {
-        if (size < limit || from != 0 || to != order.length) {
+    /**
+     * Counts the pairs of a span without looking at its keys, if that is possible.
+     *
+     * @param wanted whether the pairs themselves are needed; then only a span without any is counted
+     */
+    boolean countWhole(IndexLeaf leaf, byte[] order, int from, int to, boolean wanted) {
+        if (from != 0 || to != order.length) {
             return false;
         }
         // A leaf without changes of the last revision is the same whatever is seen of that.
         int live = leaf.liveIfAll(order, changesSeen == IndexLeaf.ALL_CHANGES ? revision : revision - 1);
-        count += Math.max(live, 0);
-        return live >= 0;
+        boolean counted = wanted ? live == 0 : live >= 0;
+        count += counted ? live : 0;
+        return counted;
+    }
+
+    /** Finds and counts the pair of a slot; returns false if its key did not exist. */
+    boolean countKey(IndexLeaf leaf, int slot, FoundRevision pair) {
+        keysSeen++;
+        boolean exists = leaf.find(slot, revision, changesSeen, pair);
+        count += exists ? 1 : 0;
+        return exists;
     }
 
     void visit(IndexLeaf leaf, int slot) {
-        if (!leaf.find(slot, revision, changesSeen, found)) {
-            return;
+        if (countKey(leaf, slot, found)) {
+            add(found.main, found.sub, leaf, slot);
         }
-        count++;
+    }
+
+    /** Appends a pair, unless the limit is reached. */
+    void add(long main, int sub, IndexLeaf leaf, int slot) {
         if (size >= limit) {
             return;
         }
         if (size == mains.length) {
             grow();
         }
-        mains[size] = found.main;
-        subs[size] = found.sub;
-        leaves[size] = found.version == 0 ? null : leaf;
+        mains[size] = main;
+        subs[size] = sub;
+        leaves[size] = leaf;
         slots[size++] = slot;
     }
 
     private void grow() {
         int capacity = Math.max(CAPACITY_MIN, 2 * size);
-        beforeGrowing.accept(PAIR_BYTES * capacity);
+        reserve(PAIR_BYTES * capacity);
         mains = Arrays.copyOf(mains, capacity);
         subs = Arrays.copyOf(subs, capacity);
         leaves = Arrays.copyOf(leaves, capacity);

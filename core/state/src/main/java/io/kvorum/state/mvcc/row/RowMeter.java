@@ -17,6 +17,9 @@ public interface RowMeter {
     /** A row of this length was collected. */
     void add(int bytes);
 
+    /** A row of this length that was collected has been dropped. */
+    default void release(int bytes) {}
+
     /** The list of the selected keys is about to take so many bytes in all. What is counted for their rows later covers it. */
     default void select(long bytes) {}
 }

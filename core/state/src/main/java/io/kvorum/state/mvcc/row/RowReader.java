@@ -9,6 +9,8 @@ import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.state.mvcc.index.FoundRevision;
 import io.kvorum.state.mvcc.index.IndexLeaf;
+import io.kvorum.state.mvcc.index.PairFields;
+import io.kvorum.state.mvcc.index.PastPairs;
 import io.kvorum.state.mvcc.index.Selection;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ import java.util.List;
  * Fetches the rows of a selection: from the cache, the rest from the storage in the order in which it lies there. Any
  * thread.
  */
-public final class RowReader {
+public final class RowReader implements PairFields {
     /** Rows that follow one another are read by a scan from this number on. */
     private static final int SCAN_ROWS_MIN = 8;
 
@@ -38,6 +40,7 @@ public final class RowReader {
     private final StorageBackend backend;
     private final RowCache written;
     private final FetchedRows fetched;
+    private final PastPairs pastPairs;
     private LeaseFilter leases = (key, revision) -> true;
 
     /**
@@ -46,10 +49,11 @@ public final class RowReader {
      * @param written rows of late writes
      * @param fetched rows that readers had to fetch
      */
-    public RowReader(StorageBackend backend, RowCache written, FetchedRows fetched) {
+    public RowReader(StorageBackend backend, RowCache written, FetchedRows fetched, PastPairs pastPairs) {
         this.backend = backend;
         this.written = written;
         this.fetched = fetched;
+        this.pastPairs = pastPairs;
     }
 
     public static ByteString view(Bytes bytes) {
@@ -87,6 +91,20 @@ public final class RowReader {
         ByteString row = remembered(main, sub);
         Bytes stored = row == null ? backend.get(EngineRows.KEYS, RevisionBytes.of(main, sub)) : null;
         return stored == null ? row : view(stored);
+    }
+
+    /** From the index if possible, otherwise from the row; false if that is gone. */
+    @Override
+    public boolean complete(IndexLeaf leaf, int slot, FoundRevision found) {
+        if (pastPairs.complete(leaf, slot, found)) {
+            return true;
+        }
+        ByteString row = rowOnce(found.main, found.sub);
+        if (row != null) {
+            found.createRevision = Rows.createRevision(row);
+            found.version = Rows.version(row);
+        }
+        return row != null;
     }
 
     /** One row, or null if it is gone. */
@@ -232,8 +250,8 @@ public final class RowReader {
     }
 
     /**
-     * The pairs without value, or null if one is gone. Fetches only the rows of keys that have changed since, and, if {@code withLease}, of
-     * those that have a lease.
+     * The pairs without value, or null if one is gone. Fetches only the rows that {@link PastPairs} cannot replace, and, if {@code withLease},
+     * those of keys that may have a lease.
      */
     public List<ByteString> rowsWithoutValue(
             Selection selection, boolean withLease, PendingRows pending, RowMeter meter) {
@@ -241,9 +259,9 @@ public final class RowReader {
         ByteString[] rows = new ByteString[selection.size()];
         int[] missing = new int[Math.min(rows.length, STRIPPED_ROWS_MAX)];
         int missingCount = 0;
-        FoundRevision newest = new FoundRevision();
+        FoundRevision found = new FoundRevision();
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = knownWithoutValue(selection, i, withLease, pending, newest);
+            rows[i] = knownWithoutValue(selection, i, withLease, pending, found);
             if (rows[i] == null) {
                 missing[missingCount++] = i;
             } else {
@@ -275,9 +293,9 @@ public final class RowReader {
     /** The pairs without value, or null if one of them is neither in the index nor in the cache. */
     public List<ByteString> cachedWithoutValue(Selection selection, boolean withLease, PendingRows pending) {
         ByteString[] rows = new ByteString[selection.size()];
-        FoundRevision newest = new FoundRevision();
+        FoundRevision found = new FoundRevision();
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = knownWithoutValue(selection, i, withLease, pending, newest);
+            rows[i] = knownWithoutValue(selection, i, withLease, pending, found);
             if (rows[i] == null) {
                 return null;
             }
@@ -285,17 +303,19 @@ public final class RowReader {
         return List.of(rows);
     }
 
-    /** A pair from the index, which knows the newest pair of each key, or else from the cache; null if it is in neither. */
+    /** A pair from the index, or else from the cache; null if it is in neither. */
     private ByteString knownWithoutValue(
-            Selection selection, int index, boolean withLease, PendingRows pending, FoundRevision newest) {
+            Selection selection, int index, boolean withLease, PendingRows pending, FoundRevision found) {
         IndexLeaf leaf = selection.leaf(index);
         int slot = selection.slot(index);
-        if (leaf != null
-                && leaf.find(slot, Long.MAX_VALUE, newest)
-                && compare(selection, index, newest.main, newest.sub) == 0) {
+        if (leaf.find(slot, selection.modRevision(index), selection.subRevision(index) + 1, found)) {
             ByteString key = leaf.keyBytes(slot);
-            if (!withLease || !leases.mayHaveLease(key, selection.revision())) {
-                return withoutValue(key, newest.createRevision, newest.main, newest.version, 0);
+            // The filter does not know of leases that keys lost before this process restored its state.
+            boolean needsRow = withLease
+                    && ((found.version == 0 && !pastPairs.hasAppliedAllAfter(selection.revision()))
+                            || leases.mayHaveLease(key, selection.revision()));
+            if (!needsRow && pastPairs.complete(leaf, slot, found)) {
+                return withoutValue(key, found.createRevision, found.main, found.version, 0);
             }
         }
         ByteString row = remembered(selection.modRevision(index), selection.subRevision(index), pending);

@@ -62,19 +62,23 @@ class ListCostTest {
         assertThatThrownBy(() -> select(from(1_100), revision, PAGE)).hasMessage(ErrorCode.COMPACTED.text());
     }
 
-    @Test
-    void r31_aKeysOnlyListReadsOnlyTheValuesOfKeysThatHaveChanged() {
-        fixture.store().useLeaseFilter((key, readAt) -> false);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void r31_aKeysOnlyListReadsOnlyTheValuesOfKeysThatChangedBeforeARestart(boolean restart) {
         long revision = fill(fixture, 1_000, "v");
         for (int i = 0; i < 1_000; i += 10) {
             fixture.put(key(i), "w");
         }
+        if (restart) {
+            fixture.restart();
+        }
+        fixture.store().useLeaseFilter((key, readAt) -> false);
         long before = fixture.storage().rowsRead();
 
         ReadView view = fixture.store().view();
         List<ByteString> rows = view.rowsWithoutValue(view.select(from(0), revision, false, Long.MAX_VALUE), true);
 
-        assertThat(fixture.storage().rowsRead() - before).isEqualTo(100);
+        assertThat(fixture.storage().rowsRead() - before).isEqualTo(restart ? 100 : 0);
         assertThat(rows).hasSize(1_000);
         for (int i = 0; i < rows.size(); i++) {
             assertThat(rows.get(i).toByteArray())

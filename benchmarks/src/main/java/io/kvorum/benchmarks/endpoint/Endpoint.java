@@ -94,6 +94,13 @@ public final class Endpoint implements AutoCloseable {
         }
     }
 
+    /** Retries failed connections now. By itself, gRPC waits up to two minutes. */
+    public void reconnect() {
+        for (int i = 0; i < connections.size(); i++) {
+            connections.of(i).resetConnectBackoff();
+        }
+    }
+
     /** Makes all users log in again. Call it after a change to users or roles. */
     public void forgetTokens() {
         tokens.clear();

@@ -1,16 +1,20 @@
 package io.kvorum.benchmarks.recording;
 
-/** Whether a recording holds everything up to its intended end. An incomplete one is valid as far as it goes. Stored by ordinal. */
+/** Whether a recording holds everything up to its intended end. An incomplete one is valid as far as it goes. */
 public enum Completeness {
-    UNFINISHED("the recorder is still running, was killed, or could not write"),
-    COMPLETE(""),
-    WRITE_FAILED("the recorder could not write to its disk"),
-    OVERLOADED("the recorder's disk could not keep up with the traffic"),
-    CHANGES_LOST("the recorder's own watch missed changes");
+    UNFINISHED(0, "the recorder is still running, was killed, or could not write"),
+    COMPLETE(1, ""),
+    WRITE_FAILED(2, "the recorder could not write to its disk"),
+    OVERLOADED(3, "the recorder's disk could not keep up with the traffic"),
+    CHANGES_LOST(4, "the recorder's own watch missed changes");
+
+    /** The number in the file. */
+    final int code;
 
     private final String problem;
 
-    Completeness(String problem) {
+    Completeness(int code, String problem) {
+        this.code = code;
         this.problem = problem;
     }
 

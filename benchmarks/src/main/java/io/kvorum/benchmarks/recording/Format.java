@@ -32,7 +32,7 @@ final class Format {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES)
                 .putLong(MAGIC)
                 .putInt(NUMBER)
-                .putInt(completeness.ordinal())
+                .putInt(completeness.code)
                 .putLong(length);
         return header.putInt(checksum(header.array(), header.position())).flip();
     }

@@ -11,6 +11,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a recording one entry at a time, and verifies the checksums. Not thread-safe. */
@@ -73,7 +74,11 @@ public final class RecordingReader implements Closeable {
             throw new RecordingException(path + " has format " + number + ", but this release reads only format "
                     + Format.NUMBER + "; use the release that recorded it");
         }
-        Completeness stored = Completeness.values()[Math.floorMod(header.getInt(), Completeness.values().length)];
+        int code = header.getInt();
+        Completeness stored = Arrays.stream(Completeness.values())
+                .filter(known -> known.code == code)
+                .findAny()
+                .orElseThrow(this::damaged);
         long length = header.getLong();
         if (!Format.header(stored, length).equals(header.rewind())) {
             throw damaged();

@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.workload;
 
 import io.grpc.StatusRuntimeException;
 import io.kvorum.benchmarks.load.LibraryLogs;
+import io.kvorum.benchmarks.recorder.RecordCommand;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -13,7 +14,7 @@ import picocli.CommandLine.ScopeType;
         name = "workload",
         description =
                 "Records the traffic of an etcd or Kvorum, checks another server against it, and replays it as load.",
-        subcommands = {},
+        subcommands = {RecordCommand.class},
         scope = ScopeType.INHERIT,
         exitCodeOnInvalidInput = WorkloadCommand.FAILED,
         exitCodeOnExecutionException = WorkloadCommand.FAILED)

@@ -1,0 +1,98 @@
+package io.kvorum.benchmarks.recorder;
+
+import io.grpc.StatusRuntimeException;
+import io.kvorum.api.etcdserverpb.WatchResponse;
+import io.kvorum.api.mvccpb.Event;
+import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.endpoint.ResponseStream;
+import io.kvorum.benchmarks.recording.Completeness;
+import io.kvorum.benchmarks.recording.Entry;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Watches all keys, to record the order of writes, the expiry of leases, and writes that bypass the proxy. Resumes after failures. */
+final class ChangeWatcher {
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final Endpoint source;
+    private final EntryQueue entries;
+    private final Thread thread = new Thread(this::run, "recording-watch");
+    private volatile long revision;
+    private volatile long lastNeeded = Long.MAX_VALUE;
+    private volatile boolean watching = true;
+
+    ChangeWatcher(Endpoint source, long startRevision, EntryQueue entries) {
+        this.source = source;
+        this.entries = entries;
+        revision = startRevision;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Waits for the changes up to the server's current revision, and returns whether they have arrived. */
+    boolean catchUp() throws InterruptedException {
+        try {
+            lastNeeded = source.revision();
+        } catch (StatusRuntimeException unknown) {
+            // The server has stopped, or now requires a login.
+            return watching;
+        }
+        thread.join(TimeUnit.SECONDS.toMillis(30));
+        return revision >= lastNeeded;
+    }
+
+    private void run() {
+        try {
+            while (isNeeded()) {
+                try (ResponseStream stream = ResponseStream.watchAll(source, revision + 1)) {
+                    follow(stream);
+                } catch (StatusRuntimeException failure) {
+                    watching = false;
+                }
+                if (isNeeded()) {
+                    Thread.sleep(PAUSE.toMillis());
+                    source.forgetTokens();
+                    source.reconnect();
+                }
+            }
+        } catch (InterruptedException stopped) {
+            watching = false;
+        }
+    }
+
+    private boolean isNeeded() {
+        return revision < lastNeeded && !entries.hasEnded();
+    }
+
+    private void follow(ResponseStream stream) throws InterruptedException {
+        while (isNeeded()) {
+            if (!(stream.next(PAUSE) instanceof WatchResponse response)) {
+                continue;
+            }
+            watching = !response.getCanceled();
+            if (response.getCompactRevision() > 0) {
+                entries.end(Completeness.CHANGES_LOST);
+            }
+            if (response.getCanceled()) {
+                return;
+            }
+            response.getEventsList().stream()
+                    .collect(Collectors.groupingBy(
+                            event -> event.getKv().getModRevision(), TreeMap::new, Collectors.toList()))
+                    .forEach(this::add);
+        }
+    }
+
+    private void add(long changed, List<Event> events) {
+        if (changed != revision + 1) {
+            entries.end(Completeness.CHANGES_LOST);
+        }
+        entries.add(
+                new Entry.Change(entries.micros(), changed, events),
+                events.stream().mapToLong(Event::getSerializedSize).sum());
+        revision = changed;
+    }
+}

@@ -1,0 +1,89 @@
+package io.kvorum.benchmarks.compare;
+
+import com.google.common.base.Preconditions;
+import io.kvorum.benchmarks.load.BlockingClient;
+import io.kvorum.benchmarks.load.Driver;
+import io.kvorum.benchmarks.load.LeasedKeys;
+import io.kvorum.benchmarks.load.LoadConnections;
+import io.kvorum.benchmarks.load.Measurement;
+import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Leases with one key each that all become due within about a second.
+ *
+ * @param dueNanoseconds the {@link System#nanoTime} at which the first one is due
+ */
+record DueLeases(MeasuredServer server, LeasedKeys keys, long dueNanoseconds) {
+    private static final Workload PILOT = Workload.puts(LeasedKeys.CLIENTS, LeasedKeys.CONNECTIONS, 1_000);
+    private static final int PUTS_PER_SECOND = 200;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /**
+     * @param seconds from the first deadline until all leases were gone, or until the time limit
+     * @param left leases that still existed then
+     * @param elections by how much the term has grown
+     * @param puts of other keys meanwhile, at a fixed rate; its CPU time includes the expiry
+     */
+    record Expiry(double seconds, long left, long elections, Measurement puts) {}
+
+    /** Grants the leases. Their TTLs end at a time that leaves room for all grants, judging by the server's put rate. */
+    static DueLeases grant(MeasuredServer server, long count) throws InterruptedException {
+        server.drive(PILOT, Math.max(1_000, count / 5), 8);
+        double rate = server.drive(PILOT, Math.max(1_000, count / 10), 2).rate();
+        long due = System.nanoTime() + (long) ((3 + 2 * count / rate) * 1e9);
+        LeasedKeys keys = LeasedKeys.unique(count);
+        try (LoadConnections connections = server.connectToLeader(LeasedKeys.CONNECTIONS)) {
+            keys.grant(connections, () -> (long) Math.ceil((due - System.nanoTime()) / 1e9));
+            keys.attach(connections);
+        }
+        Preconditions.checkState(
+                System.nanoTime() < due,
+                "%s granted the leases much more slowly than it served puts; measure again on an idle machine",
+                server.name());
+        return new DueLeases(server, keys, due);
+    }
+
+    void awaitDue() throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(dueNanoseconds - System.nanoTime());
+    }
+
+    /** Waits until the leases are gone, but no longer than {@code secondsMax} after the first deadline. */
+    Expiry awaitExpiry(double secondsMax) throws InterruptedException {
+        int members = server.members().size();
+        try (LoadConnections writers = server.connect(members);
+                LoadConnections reader = server.connectToLeader(1)) {
+            BlockingClient client = new BlockingClient(reader.of(0), 60);
+            for (int i = 0; i < members; i++) {
+                new BlockingClient(writers.of(i), 60).status(); // connects
+            }
+            long term = client.status().getRaftTerm();
+            awaitDue();
+            FutureTask<Long> left = new FutureTask<>(() -> awaitGone(client, secondsMax));
+            new Thread(left, "lease expiry").start();
+            Measurement puts = new Driver(writers, server.pids())
+                    .openLoop(Workload.puts(members, members, 1_000), PUTS_PER_SECOND, n -> !left.isDone());
+            double seconds = (System.nanoTime() - dueNanoseconds) / 1e9;
+            return new Expiry(seconds, left.get(), client.status().getRaftTerm() - term, puts);
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException("cannot count the keys of " + server.name(), failure.getCause());
+        }
+    }
+
+    private long awaitGone(BlockingClient client, double secondsMax) throws InterruptedException {
+        long giveUp = dueNanoseconds + (long) (secondsMax * 1e9);
+        while (true) {
+            long asked = System.nanoTime();
+            long left = keys.countExisting(client);
+            long now = System.nanoTime();
+            if (left == 0 || now >= giveUp) {
+                return left;
+            }
+            // etcd scans the keys to count them, which must not become its main load.
+            TimeUnit.NANOSECONDS.sleep(Math.min(giveUp - now, Math.max(POLL_NANOS, 4 * (now - asked))));
+        }
+    }
+}

@@ -4,12 +4,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The result of a {@link Check}. All strings but diagrams are plain text.
+ * The result of a {@link Check}. All strings but diagrams and charts are plain text.
  *
  * @param summary a sentence or two: what was run, or why it was not
  * @param gaps what the check did not test; any gap keeps it from passing
+ * @param findings conclusions from the tables, which do not affect the outcome
  */
-public record Section(String summary, List<Gap> gaps, List<Failure> failures, List<Table> tables) {
+public record Section(
+        String summary,
+        List<Gap> gaps,
+        List<Failure> failures,
+        List<Table> tables,
+        List<String> findings,
+        List<Chart> charts) {
+    /** A figure of the page. {@code svg} is an SVG element. */
+    public record Chart(String title, String caption, String svg) {}
+
     /**
      * A fault of the plug-in.
      *
@@ -46,6 +56,12 @@ public record Section(String summary, List<Gap> gaps, List<Failure> failures, Li
         gaps = List.copyOf(gaps);
         failures = List.copyOf(failures);
         tables = List.copyOf(tables);
+        findings = List.copyOf(findings);
+        charts = List.copyOf(charts);
+    }
+
+    public Section(String summary, List<Gap> gaps, List<Failure> failures, List<Table> tables) {
+        this(summary, gaps, failures, tables, List.of(), List.of());
     }
 
     public static Section notRun(String reason) {
@@ -53,7 +69,8 @@ public record Section(String summary, List<Gap> gaps, List<Failure> failures, Li
     }
 
     public Section withGaps(List<Gap> more) {
-        return new Section(summary, Stream.concat(more.stream(), gaps.stream()).toList(), failures, tables);
+        return new Section(
+                summary, Stream.concat(more.stream(), gaps.stream()).toList(), failures, tables, findings, charts);
     }
 
     public Outcome outcome() {

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 /**
  * The servers of a report.
  *
- * @param baseline has the default plug-ins, and is used only to compare performance
+ * @param baseline what the performance is compared with: a candidate, or else the default plug-ins
  * @param candidates the configurations under test; a generated project has one
  * @param configurations by the name of the candidate
  * @param commandLine turns options of the report into a shell command that runs it with them

@@ -3,8 +3,16 @@ package io.kvorum.benchmarks.check;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A table of results. Each row has one cell per heading. */
-public record Table(String title, List<String> headings, List<List<Cell>> rows) {
+/**
+ * A table of results. Each row has one cell per heading.
+ *
+ * @param detail whether the page shows the table only on request, and without bars
+ */
+public record Table(String title, List<String> headings, List<List<Cell>> rows, boolean detail) {
+    public Table(String title, List<String> headings, List<List<Cell>> rows) {
+        this(title, headings, rows, false);
+    }
+
     /**
      * A cell of a table.
      *

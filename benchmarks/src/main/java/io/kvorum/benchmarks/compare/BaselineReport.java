@@ -36,10 +36,10 @@ public final class BaselineReport {
     }
 
     /** The noise is the largest ratio between two runs of the baseline. The two servers' closest runs must differ by more. */
-    private String differenceBeyondNoise(String workload, String other, Figure figure) {
+    public String differenceBeyondNoise(String workload, String other, Figure figure) {
         List<Double> first = comparison.rounds(workload, baseline, figure);
         List<Double> second = comparison.rounds(workload, other, figure);
-        if (second.size() < CONCLUSIVE_ROUNDS) {
+        if (Math.min(first.size(), second.size()) < CONCLUSIVE_ROUNDS) {
             return "too few rounds";
         }
         double lowest = Collections.min(first);

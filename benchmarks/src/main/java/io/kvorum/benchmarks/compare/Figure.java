@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.load.Measurement;
+import io.kvorum.benchmarks.server.DiskShares;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ public enum Figure {
     ANONYMOUS("of it anonymous MiB", 0),
     FILE_BACKED("of it pages of files MiB", 0),
     DISK("on disk MiB", 0),
+    STORAGE_DISK("storage on disk MiB", 0),
+    LOG_DISK("log on disk MiB", 0),
     WRITTEN("bytes written per byte", 2),
     FAILURES("failures", 0),
     STOLEN("stolen %", 0),
@@ -83,6 +86,11 @@ public enum Figure {
         Map<Figure, Double> figures = of(measured);
         figures.keySet().retainAll(List.of(chosen));
         return figures;
+    }
+
+    /** The disk space of the storage and of the log. */
+    public static Map<Figure, Double> of(DiskShares disk) {
+        return Map.of(STORAGE_DISK, mebibytes(disk.storageBytes()), LOG_DISK, mebibytes(disk.logBytes()));
     }
 
     public static double mebibytes(long bytes) {

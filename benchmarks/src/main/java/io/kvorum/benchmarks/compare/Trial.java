@@ -1,17 +1,31 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A measurement for which a server is started, alone on the machine, and ended again. */
 public interface Trial {
-    /** What came out under one name of the report. */
-    record Result(String workload, Map<Figure, Double> figures) {
+    /**
+     * What came out under one name of the report.
+     *
+     * @param profile what the server did meanwhile; it adds the rate and the CPU time to the figures
+     */
+    record Result(String workload, Map<Figure, Double> figures, Optional<Profile> profile) {
         public Result {
             figures = new EnumMap<>(figures);
+            if (profile.isPresent()) {
+                figures.putIfAbsent(Figure.RATE, profile.get().rate());
+                figures.putIfAbsent(Figure.CPU, profile.get().cpuMicros());
+            }
+        }
+
+        public Result(String workload, Map<Figure, Double> figures) {
+            this(workload, figures, Optional.empty());
         }
     }
 

@@ -51,10 +51,22 @@ final class LoadRun {
         return pods.writer().resource();
     }
 
+    /** Observes the update phase. */
+    interface UpdateListener {
+        default void begun() {}
+
+        /** Called while the writers still run. */
+        default void ended(long writes, double seconds) {}
+    }
+
     void run() throws InterruptedException {
+        run(new UpdateListener() {});
+    }
+
+    void run(UpdateListener listener) throws InterruptedException {
         try {
             Counters start = load();
-            Counters end = update();
+            Counters end = update(listener);
             result.put(Metric.WRITE_AMPLIFICATION, end.amplificationSince(start));
             verifyWatchers();
         } finally {
@@ -80,11 +92,12 @@ final class LoadRun {
     }
 
     /** Returns the counters at the end, which are taken while the writers still run. */
-    private Counters update() throws InterruptedException {
+    private Counters update(UpdateListener listener) throws InterruptedException {
         CheckedWatcher podWatcher = watch(pods.writer(), StoreClient.Connection.POD_WATCH);
         watch(leases.writer(), StoreClient.Connection.LEASE_WATCH);
         CheckedWatcher eventWatcher = watch(events, StoreClient.Connection.EVENT_WATCH);
         PodLister lister = new PodLister(client, pods(), scenario);
+        listener.begun();
         Counters start = sampler.begin(Sample.Phase.UPDATES);
         try (BackgroundTasks tasks = new BackgroundTasks(log)) {
             CachedGets gets = new CachedGets(client, pods(), podWatcher, tasks::requestFailed);
@@ -95,6 +108,7 @@ final class LoadRun {
                     tasks.failure(),
                     pods.update(scenario.podWriters, () -> running),
                     leases.update(scenario.leaseWriters, () -> running)));
+            listener.ended(end.writes() - start.writes(), end.secondsSince(start));
             end.summarize(start, result);
             lister.figures().forEach(result::put);
             result.put(Metric.WRITE_P99, sampler.p99Millis());

@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.performance;
 
+import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.RequestOp;
@@ -8,6 +9,8 @@ import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Recording;
+import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.profile.ServerCounters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -16,19 +19,32 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /** Blocking clients, for operations that consist of several requests or examine their responses. */
 final class ClientPool implements AutoCloseable {
     static final int CLIENTS = 32;
     private static final int TIMEOUT_SECONDS = 30;
 
+    /** A compaction's duration grows with the store. */
+    private static final int COMPACTION_TIMEOUT_SECONDS = 600;
+
+    /** A run as the clients saw it, and as the server did. */
+    record Run(Measurement measured, Profile profile) {
+        long operations() {
+            return measured.operations();
+        }
+    }
+
     private final LoadConnections connections;
     private final List<Long> serverPids;
+    private final Supplier<ServerCounters> counters;
     private final LongAdder writtenBytes = new LongAdder();
 
-    ClientPool(LoadConnections connections, List<Long> serverPids) {
+    ClientPool(LoadConnections connections, List<Long> serverPids, Supplier<ServerCounters> counters) {
         this.connections = connections;
         this.serverPids = serverPids;
+        this.counters = counters;
     }
 
     /**
@@ -36,7 +52,8 @@ final class ClientPool implements AutoCloseable {
      *
      * @throws RuntimeException of the first operation that fails, which ends the run
      */
-    Measurement run(LongPredicate continues, LongConsumer operation) throws InterruptedException {
+    Run run(LongPredicate continues, LongConsumer operation) throws InterruptedException {
+        ServerCounters before = counters.get();
         Recording recording = new Recording(serverPids);
         AtomicLong issued = new AtomicLong();
         AtomicReference<RuntimeException> failure = new AtomicReference<>();
@@ -65,7 +82,13 @@ final class ClientPool implements AutoCloseable {
         if (first != null) {
             throw first;
         }
-        return recording.end(System.nanoTime());
+        Measurement measured = recording.end(System.nanoTime());
+        return new Run(
+                measured,
+                new Profile(
+                        measured.operations(),
+                        measured.seconds(),
+                        counters.get().since(before)));
     }
 
     RangeResponse read(RangeRequest request) {
@@ -80,6 +103,14 @@ final class ClientPool implements AutoCloseable {
                     + write.getRequestPut().getValue().size()
                     + write.getRequestDeleteRange().getKey().size());
         }
+    }
+
+    /** Compacts up to the current revision, and returns when the history has been removed from the storage. */
+    void compact() {
+        RangeRequest any =
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("any")).build();
+        new BlockingClient(connections.of(0), COMPACTION_TIMEOUT_SECONDS)
+                .compact(read(any).getHeader().getRevision());
     }
 
     /** The size of the keys and values in the acknowledged writes. */

@@ -4,10 +4,16 @@ import io.kvorum.archive.format.ArchiveException;
 import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
 import io.kvorum.benchmarks.check.Subject;
+import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.compare.BaselineReport;
 import io.kvorum.benchmarks.compare.Comparison;
+import io.kvorum.benchmarks.compare.Figure;
 import io.kvorum.benchmarks.compare.Trial;
 import io.kvorum.benchmarks.kubernetes.KubernetesTrial;
+import io.kvorum.benchmarks.profile.Findings;
+import io.kvorum.benchmarks.profile.ProfileTables;
+import io.kvorum.benchmarks.profile.Profiles;
+import io.kvorum.benchmarks.profile.TimeChart;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.spi.ComponentException;
 import java.io.IOException;
@@ -27,11 +33,14 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures the candidates beside the baseline, in alternating rounds. A failed request or a wrong result is a fault if
- * it comes from a candidate; from the baseline, it aborts the check.
+ * it comes from a candidate; from a baseline that is not one, it aborts the check.
  */
 public final class PerformanceCheck implements Check {
 
     private static final int KEYS_MAX = 50_000_000;
+
+    /** The Kubernetes workload's values are large, so it does not need the default size of YCSB. */
+    private static final int DEFAULT_NODES = 200;
 
     /** A replay may take as long as YCSB's six workloads together. */
     private static final int REPLAY_PERIODS = 6;
@@ -46,8 +55,9 @@ public final class PerformanceCheck implements Check {
 
     @Option(
             names = "--store-keys",
-            description = "YCSB records; the Kubernetes workload has a tenth as many pods. Default: ${DEFAULT-VALUE}.")
-    private int keys = 20_000;
+            description = "YCSB records; the Kubernetes workload has a tenth as many pods. Default: "
+                    + YcsbTrial.DEFAULT_RECORDS + " records and " + 10 * DEFAULT_NODES + " pods.")
+    private @Nullable Integer keys;
 
     @Option(
             names = "--replay-archive",
@@ -74,9 +84,9 @@ public final class PerformanceCheck implements Check {
     public void configure() {
         Check.require(rounds >= 1, "--rounds must be at least 1");
         Check.require(seconds > 0, "--seconds must be positive");
-        Check.require(keys >= 1 && keys <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
-        trials.add(new YcsbTrial(keys, seconds));
-        trials.add(new KubernetesTrial(Math.max(1, keys / 100), seconds));
+        Check.require(records() >= 1 && records() <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
+        trials.add(ycsb());
+        trials.add(new KubernetesTrial(keys == null ? DEFAULT_NODES : Math.max(1, keys / 100), seconds));
         if (archive != null) {
             try {
                 trials.add(new ReplayTrial(ArchivedWrites.read(archive, archiveKeyFile), REPLAY_PERIODS * seconds));
@@ -88,10 +98,19 @@ public final class PerformanceCheck implements Check {
         }
     }
 
+    private int records() {
+        return keys == null ? YcsbTrial.DEFAULT_RECORDS : keys;
+    }
+
+    private YcsbTrial ycsb() {
+        return new YcsbTrial(records(), seconds);
+    }
+
     @Override
     public Section run(Subject subject, Consumer<String> progress) throws InterruptedException {
-        Comparison comparison = new Comparison(
-                subject.servers().stream().map(ServerCommand::name).toList());
+        List<String> names = subject.servers().stream().map(ServerCommand::name).toList();
+        Comparison comparison = new Comparison(names);
+        Profiles profiles = new Profiles(names);
         Map<ServerCommand, Section.Failure> failures = new LinkedHashMap<>();
         int members = subject.candidates().stream()
                 .mapToInt(ServerCommand::members)
@@ -111,8 +130,12 @@ public final class PerformanceCheck implements Check {
                     }
                     progress.accept(server.name() + ": " + trial.name() + ", round " + round);
                     try {
-                        trial.measure(server.withMembers(members), new PrintWriter(Writer.nullWriter()))
-                                .forEach(result -> comparison.add(result.workload(), server.name(), result.figures()));
+                        for (Trial.Result result :
+                                trial.measure(server.withMembers(members), new PrintWriter(Writer.nullWriter()))) {
+                            comparison.add(result.workload(), server.name(), result.figures());
+                            result.profile()
+                                    .ifPresent(profile -> profiles.add(result.workload(), server.name(), profile));
+                        }
                     } catch (RuntimeException failure) {
                         if (!subject.candidates().contains(server)) {
                             throw new IllegalStateException("the default server failed: " + reason(failure), failure);
@@ -128,22 +151,28 @@ public final class PerformanceCheck implements Check {
                 "Rounds: %d. Members: %d. YCSB ran on %,d records with %d clients, for %s s per workload. %s",
                 round,
                 members,
-                keys,
+                records(),
                 ClientPool.CLIENTS,
                 seconds,
                 round < BaselineReport.CONCLUSIVE_ROUNDS
                         ? "These are too few rounds to tell a difference from noise."
                         : "Each figure is the median, followed by the lowest and the highest run. The order of the servers rotates, and the baseline"
                                 + " runs twice in each round. A difference is labelled only if it exceeds the largest one between two runs of the baseline.");
-        return new Section(
-                summary,
-                List.of(),
-                List.copyOf(failures.values()),
-                List.of(new BaselineReport(comparison).measurements()));
+        return section(summary, List.copyOf(failures.values()), new BaselineReport(comparison), profiles);
+    }
+
+    private Section section(String summary, List<Section.Failure> failures, BaselineReport figures, Profiles profiles) {
+        List<Table> tables = new ArrayList<>(List.of(figures.measurements()));
+        tables.addAll(new ProfileTables(profiles).tables());
+        List<String> findings = new ArrayList<>(new Findings(
+                        profiles, (workload, server) -> figures.differenceBeyondNoise(workload, server, Figure.RATE))
+                .sentences());
+        findings.addAll(ycsb().findings(profiles));
+        return new Section(summary, List.of(), failures, tables, findings, TimeChart.of(profiles));
     }
 
     private Section.Failure failure(Subject subject, String situation, RuntimeException failure) {
-        String options = "--store-keys=" + keys + " --seconds=" + seconds
+        String options = (keys == null ? "" : "--store-keys=" + keys + " ") + "--seconds=" + seconds
                 + (archive == null ? "" : " --replay-archive=" + archive)
                 + (archiveKeyFile == null ? "" : " --replay-archive-key-file=" + archiveKeyFile);
         return new Section.Failure(

@@ -2,7 +2,8 @@ package io.kvorum.benchmarks.performance;
 
 import io.kvorum.benchmarks.compare.Figure;
 import io.kvorum.benchmarks.compare.Trial;
-import io.kvorum.benchmarks.load.Measurement;
+import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.server.DiskShares;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.usage.ProcessUsage;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /** Runs workloads on a new server with a {@link ClientPool}, and then measures the server's footprint and restart times. */
@@ -30,7 +32,8 @@ abstract class PooledTrial implements Trial {
         try (MeasuredServer server = command.start()) {
             List<Result> results = new ArrayList<>();
             Map<Figure, Double> after = new EnumMap<>(Figure.class);
-            try (ClientPool clients = new ClientPool(server.connect(CONNECTIONS), server.pids())) {
+            try (ClientPool clients =
+                    new ClientPool(server.connect(CONNECTIONS), server.pids(), () -> ServerCounters.read(server))) {
                 long before = writtenToDisk(server);
                 results.addAll(server.supervise(() -> run(clients)));
                 if (ProcessUsage.HAS_PROC) {
@@ -42,6 +45,7 @@ abstract class PooledTrial implements Trial {
                     .sum();
             after.put(Figure.RESIDENT, Figure.mebibytes(resident));
             after.put(Figure.DISK, Figure.mebibytes(server.diskBytes()));
+            after.putAll(Figure.of(DiskShares.of(server)));
             after.put(Figure.RECOVERY, server.secondsToRestart(true));
             after.put(Figure.RESTART, server.secondsToRestart(false));
             results.add(new Result(title + ": server", after));
@@ -55,8 +59,11 @@ abstract class PooledTrial implements Trial {
                 : 0;
     }
 
-    final Result result(String part, Measurement measured) {
-        return new Result(title + part, Figure.of(measured, Figure.RATE, Figure.P50, Figure.P99));
+    final Result result(String part, ClientPool.Run run) {
+        return new Result(
+                title + part,
+                Figure.of(run.measured(), Figure.RATE, Figure.P50, Figure.P99),
+                Optional.of(run.profile()));
     }
 
     /** Lets operations start for this long from now. At least one starts, so that there is always a measurement. */

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.performance;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RequestOp;
@@ -12,10 +13,16 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 
 /** YCSB's operations on a table of 1 kB records. Each value starts with its key, so every read can be verified. Thread-safe. */
 final class YcsbRecords {
     static final int VALUE_BYTES = 1_000;
+
+    /** {@link #delete} removes every tenth record, so that the gaps are spread over the storage. */
+    static final int DELETION_STRIDE = 10;
+
     private static final int SCAN_RECORDS_MAX = 100;
     private static final String PREFIX = "user/";
     private static final ByteString PREFIX_END = ByteString.copyFromUtf8("user0");
@@ -25,6 +32,7 @@ final class YcsbRecords {
     private final Zipfian ranks;
     private final AtomicInteger nextRecord = new AtomicInteger();
     private final BitSet acknowledged = new BitSet();
+    private final LongAdder obsoleteRows = new LongAdder();
 
     /** All records below this number exist. Concurrent inserts complete in any order. */
     private volatile int readable;
@@ -36,10 +44,16 @@ final class YcsbRecords {
     }
 
     void insert() {
-        int record = nextRecord.getAndIncrement();
-        write(record);
+        insert(1);
+    }
+
+    /** Inserts records in one transaction. */
+    void insert(int count) {
+        int first = nextRecord.getAndAdd(count);
+        clients.write(
+                IntStream.range(first, first + count).mapToObj(YcsbRecords::put).toList());
         synchronized (acknowledged) {
-            acknowledged.set(record);
+            acknowledged.set(first, first + count);
             readable = acknowledged.nextClearBit(readable);
         }
     }
@@ -49,7 +63,7 @@ final class YcsbRecords {
     }
 
     void readLatest() {
-        scan(readable - 1 - popular(), 1);
+        scan(readable - 1 - ranks.next(ThreadLocalRandom.current()), 1);
     }
 
     void update() {
@@ -66,17 +80,44 @@ final class YcsbRecords {
         scan(popular(), ThreadLocalRandom.current().nextInt(1, SCAN_RECORDS_MAX + 1));
     }
 
+    /** After the first deletion, the only valid reads are those of {@link #readKept}. */
+    void delete(int number) {
+        DeleteRangeRequest.Builder deletion = DeleteRangeRequest.newBuilder().setKey(key(number * DELETION_STRIDE));
+        clients.write(
+                List.of(RequestOp.newBuilder().setRequestDeleteRange(deletion).build()));
+        // The value and its tombstone.
+        obsoleteRows.add(2);
+    }
+
+    /** Reads a record that no deletion removes, if the draw finds one. */
+    void readKept() {
+        int record = ThreadLocalRandom.current().nextInt(readable);
+        if (record % DELETION_STRIDE != 0) {
+            scan(record, 1);
+        }
+    }
+
+    /** The rows that the updates and deletions so far have left for a compaction to remove. */
+    long obsoleteRows() {
+        return obsoleteRows.sum();
+    }
+
     private int popular() {
-        return ranks.next(ThreadLocalRandom.current());
+        return ranks.nextScrambled(ThreadLocalRandom.current());
     }
 
     private void write(int record) {
+        clients.write(List.of(put(record)));
+        obsoleteRows.increment();
+    }
+
+    private static RequestOp put(int record) {
         ByteString key = key(record);
         byte[] value = new byte[VALUE_BYTES];
         ThreadLocalRandom.current().nextBytes(value);
         key.copyTo(value, 0);
         PutRequest.Builder put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value));
-        clients.write(List.of(RequestOp.newBuilder().setRequestPut(put).build()));
+        return RequestOp.newBuilder().setRequestPut(put).build();
     }
 
     private void scan(int record, int limit) {

@@ -1,14 +1,30 @@
 package io.kvorum.benchmarks.performance;
 
+import io.kvorum.benchmarks.compare.Figure;
+import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.profile.Profiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
-/** Loads the records, and runs YCSB's core workloads on them. */
+/** Loads the records, runs YCSB's core workloads on them, deletes some, and compacts the history. */
 final class YcsbTrial extends PooledTrial {
+    /** Several times the member's default row cache, which would otherwise serve nearly all reads. */
+    static final int DEFAULT_RECORDS = 120_000;
+
+    /** The other records are loaded in transactions, which is several times faster. */
+    private static final int SINGLE_INSERTS_MAX = 20_000;
+
+    private static final int RECORDS_PER_TRANSACTION = 100;
+    private static final double WARM_UP_SHARE = 0.25;
+    private static final int READS_AFTER_COMPACTION = 1_000;
+
     private final int records;
     private final double seconds;
 
-    /** @param seconds the duration of each workload, and of its warm-up */
+    /** @param seconds the duration of each workload */
     YcsbTrial(int records, double seconds) {
         super("YCSB");
         this.records = records;
@@ -23,14 +39,66 @@ final class YcsbTrial extends PooledTrial {
     @Override
     List<Result> run(ClientPool clients) throws InterruptedException {
         YcsbRecords table = new YcsbRecords(clients, records);
-        List<Result> results = new ArrayList<>();
-        results.add(result(" load", clients.run(n -> n < records, n -> table.insert())));
+        List<Result> results = new ArrayList<>(load(clients, table));
         for (YcsbWorkload workload : YcsbWorkload.CORE) {
-            clients.run(during(seconds), n -> workload.execute(table, n));
+            clients.run(during(WARM_UP_SHARE * seconds), n -> workload.execute(table, n));
         }
         for (YcsbWorkload workload : YcsbWorkload.CORE) {
             results.add(result(" " + workload.name(), clients.run(during(seconds), n -> workload.execute(table, n))));
         }
+        results.add(result(
+                " deletions",
+                clients.run(
+                        during(seconds / 2).and(n -> n * YcsbRecords.DELETION_STRIDE < records),
+                        n -> table.delete((int) n))));
+        results.add(compact(clients, table));
+        clients.run(n -> n < Math.min(records, READS_AFTER_COMPACTION), n -> table.readKept());
         return results;
+    }
+
+    private List<Result> load(ClientPool clients, YcsbRecords table) throws InterruptedException {
+        int single = Math.min(records, SINGLE_INSERTS_MAX);
+        Result first = result(" load", clients.run(n -> n < single, n -> table.insert()));
+        int rest = records - single;
+        if (rest == 0) {
+            return List.of(first);
+        }
+        ClientPool.Run bulk = clients.run(
+                n -> n * RECORDS_PER_TRANSACTION < rest,
+                n -> table.insert((int) Math.min(RECORDS_PER_TRANSACTION, rest - n * RECORDS_PER_TRANSACTION)));
+        return List.of(first, perRow("YCSB bulk load", rest, bulk));
+    }
+
+    private static Result compact(ClientPool clients, YcsbRecords table) throws InterruptedException {
+        return perRow("YCSB compaction", table.obsoleteRows(), clients.run(n -> n == 0, n -> clients.compact()));
+    }
+
+    /** Counts each row as an operation, instead of each request. */
+    private static Result perRow(String workload, long rows, ClientPool.Run run) {
+        Profile profile =
+                new Profile(rows, run.profile().seconds(), run.profile().used());
+        return new Result(workload, Map.of(Figure.TAKEN, profile.seconds()), Optional.of(profile));
+    }
+
+    /** For each server that measured it, how much of the read-only workload its row cache hid from the storage. */
+    List<String> findings(Profiles profiles) {
+        List<String> shares = new ArrayList<>();
+        for (String server : profiles.servers()) {
+            profiles.total("YCSB C", server)
+                    .filter(profile -> Double.isFinite(profile.storageReadPercent()))
+                    .ifPresent(profile -> shares.add(String.format(
+                            Locale.ROOT,
+                            "%.0f %% on %s (row cache: %,.0f MiB)",
+                            profile.storageReadPercent(),
+                            server,
+                            Figure.mebibytes((long) profile.rowCacheBytes()))));
+        }
+        return shares.isEmpty()
+                ? List.of()
+                : List.of(String.format(
+                        Locale.ROOT,
+                        "YCSB's records take %,.1f MiB. The share of the reads in YCSB C that reached the storage was %s. The member's row cache served the others.",
+                        Figure.mebibytes((long) records * YcsbRecords.VALUE_BYTES),
+                        String.join(", ", shares)));
     }
 }

@@ -7,6 +7,9 @@ import java.util.random.RandomGenerator;
 final class Zipfian {
     private static final double EXPONENT = 0.99;
 
+    /** The sum of the weights of the ten billion ranks from which YCSB draws, whatever the number of records. */
+    private static final double SCRAMBLED_WEIGHT = 26.469;
+
     private final double[] cumulative;
 
     Zipfian(int ranks) {
@@ -15,7 +18,20 @@ final class Zipfian {
     }
 
     int next(RandomGenerator random) {
-        int found = Arrays.binarySearch(cumulative, random.nextDouble(cumulative[cumulative.length - 1]));
+        return rank(random.nextDouble(cumulative[cumulative.length - 1]));
+    }
+
+    /**
+     * YCSB's scrambled distribution, which hashes far more ranks onto the records. The ranks beyond the number of records are each so
+     * rare that together they are uniform. They are about half of all draws, so no small cache can serve most reads.
+     */
+    int nextScrambled(RandomGenerator random) {
+        int rank = rank(random.nextDouble(SCRAMBLED_WEIGHT));
+        return rank < cumulative.length ? rank : random.nextInt(cumulative.length);
+    }
+
+    private int rank(double weight) {
+        int found = Arrays.binarySearch(cumulative, weight);
         return found >= 0 ? found : -found - 1;
     }
 }

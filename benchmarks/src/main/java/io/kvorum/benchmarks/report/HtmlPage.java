@@ -56,24 +56,41 @@ final class HtmlPage {
             }
             add("</div>");
         }
+        if (!section.findings().isEmpty()) {
+            add("<ul class='findings'>");
+            section.findings().forEach(finding -> add("<li>%s</li>", finding));
+            add("</ul>");
+        }
+        for (Section.Chart chart : section.charts()) {
+            add("<h3>%s</h3><p>%s</p>", chart.title(), chart.caption());
+            html.append("<figure>").append(chart.svg()).append("</figure>");
+        }
         section.tables().stream().filter(table -> !table.rows().isEmpty()).forEach(this::table);
     }
 
     private void table(Table table) {
-        add("<h3>%s</h3><table><tr>", table.title());
+        if (table.detail()) {
+            add("<details><summary>%s</summary>", table.title());
+        } else {
+            add("<h3>%s</h3>", table.title());
+        }
+        add("<table><tr>");
         table.headings().forEach(heading -> add("<th>%s</th>", heading));
         add("</tr>");
-        table.rows().forEach(this::row);
+        table.rows().forEach(cells -> row(cells, !table.detail()));
         add("</table>");
+        if (table.detail()) {
+            add("</details>");
+        }
     }
 
     /** Draws one thin bar per round, scaled to the row's maximum, so that both the difference and the spread are visible. */
-    private void row(List<Table.Cell> cells) {
+    private void row(List<Table.Cell> cells, boolean bars) {
         double maximum = cells.stream().flatMap(cell -> cell.rounds().stream()).reduce(0.0, Math::max);
         add("<tr>");
         for (Table.Cell cell : cells) {
             add("<td>%s", cell.text());
-            if (maximum > 0) {
+            if (bars && maximum > 0) {
                 cell.rounds()
                         .forEach(value ->
                                 add("<div class='bar' style='width:%spx'></div>", Math.round(150 * value / maximum)));

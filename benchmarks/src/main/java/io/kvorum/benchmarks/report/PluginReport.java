@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,6 +57,19 @@ public final class PluginReport implements Callable<Integer> {
             description =
                     "Of: rules, simulation, protocol, power-cuts, slow-disk, full-disk, performance. Default: all that apply.")
     private List<String> names = List.of();
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "NAME",
+            description = "The configuration that the others are compared with. Default: the default plug-ins.")
+    private @Nullable String baselineName;
+
+    @Option(
+            names = "--common-settings",
+            paramLabel = "SETTINGS",
+            description =
+                    "Flags for every server, including the baseline. A configuration's own flags override them. Repeatable.")
+    private List<String> commonSettings = new ArrayList<>();
 
     @Option(
             names = "--members",
@@ -152,6 +166,10 @@ public final class PluginReport implements Callable<Integer> {
         Subject subject = subject(settings);
         Map<String, String> environment = Environment.describe(launcher, output);
         environment.put("configurations", String.join(" ", configurations));
+        environment.put("baseline", subject.baseline().name());
+        if (!commonSettings.isEmpty()) {
+            environment.put("common settings", String.join(" ", commonSettings));
+        }
         subject.candidates().forEach(server -> environment.put("members of " + server.name(), "" + server.members()));
         environment.putAll(Environment.checksums(plugins));
         List<Section> results = new ReportRun(subject, environment, output, console)
@@ -232,10 +250,13 @@ public final class PluginReport implements Callable<Integer> {
                     parts[1].isBlank() || !parts[0].equals(BASELINE),
                     "the name " + BASELINE + " is reserved for the default settings");
         }
+        Check.require(
+                baselineName == null || baselineName.equals(BASELINE) || settings.containsKey(baselineName),
+                "--baseline: '" + baselineName + "' is not one of " + String.join(", ", settings.keySet()));
         return settings;
     }
 
-    /** A configuration without settings serves as the baseline. */
+    /** Unless {@code --baseline} names one, a configuration without settings serves as the baseline. */
     private Subject subject(Map<String, String> settings) throws InterruptedException {
         List<ServerCommand> candidates = new ArrayList<>();
         Map<String, Configuration> resolved = new LinkedHashMap<>();
@@ -246,25 +267,36 @@ public final class PluginReport implements Callable<Integer> {
             ServerCommand candidate = single.withMembers(members == null ? configuration.requiredMembers() : members);
             resolved.put(candidate.name(), configuration);
             candidates.add(candidate);
-            baseline = named.getValue().isBlank() ? candidate : baseline;
+            if (baselineName == null ? named.getValue().isBlank() : baselineName.equals(named.getKey())) {
+                baseline = candidate;
+            }
         }
         return new Subject(baseline, candidates, resolved, this::commandLine);
     }
 
     private ServerCommand command(String name, String settings) {
         List<String> words = ServerCommand.kvorumWords(
-                List.of(launcher.toAbsolutePath().toString(), "--plugin-dir=" + plugins.toAbsolutePath()), settings);
+                List.of(launcher.toAbsolutePath().toString(), "--plugin-dir=" + plugins.toAbsolutePath()),
+                String.join(" ", commonSettings) + " " + settings);
         return new ServerCommand(name, 1, words, output.toAbsolutePath().resolve("report-servers"));
     }
 
     private String commandLine(String checkOptions) {
-        String options = checkOptions + (members == null ? "" : " --members=" + members);
+        String options = checkOptions
+                + (members == null ? "" : " --members=" + members)
+                + (baselineName == null ? "" : " --baseline=" + baselineName)
+                + words(commonSettings.stream().map(settings -> "--common-settings=" + settings));
         if (testReports != null) {
             return "mvn verify -Pcompare -Dcompare.settings="
-                    + quote(configurations.get(0).split("=", 2)[1]) + " -Dcompare.options=" + quote(options);
+                    + quote(configurations.get(0).split("=", 2)[1]) + " -Dcompare.options="
+                    + quote(options + words(configurations.stream().skip(1)));
         }
-        return "benchmarks/report "
-                + configurations.stream().map(PluginReport::quote).collect(Collectors.joining(" ")) + " " + options;
+        return "benchmarks/report" + words(configurations.stream()) + " " + options;
+    }
+
+    /** Each word is quoted and follows a space. */
+    private static String words(Stream<String> words) {
+        return words.map(word -> " " + quote(word)).collect(Collectors.joining());
     }
 
     private static String quote(String word) {

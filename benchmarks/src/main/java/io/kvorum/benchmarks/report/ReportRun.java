@@ -56,6 +56,7 @@ final class ReportRun {
             Section section = attempt(check).withGaps(gaps);
             sections.put(check, section);
             progress(check, Report.word(section.outcome()) + ". " + section.summary());
+            section.findings().forEach(finding -> console.println("  " + finding));
         }
         write();
         console.println("\n" + report.verdict());

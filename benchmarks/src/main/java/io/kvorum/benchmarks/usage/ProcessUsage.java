@@ -39,9 +39,18 @@ public final class ProcessUsage {
 
     /** Bytes that the process has caused to be written to storage so far, also through mapped files. Needs {@link #HAS_PROC}. */
     public static long writtenBytes(long pid) {
+        return ioBytes(pid, "write_bytes:");
+    }
+
+    /** Bytes that the process has read from a device so far, also through mapped files. Needs {@link #HAS_PROC}. */
+    public static long readBytes(long pid) {
+        return ioBytes(pid, "read_bytes:");
+    }
+
+    private static long ioBytes(long pid, String name) {
         return read(pid, "io")
                 .lines()
-                .filter(line -> line.startsWith("write_bytes:"))
+                .filter(line -> line.startsWith(name))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .sum();
     }

@@ -10,23 +10,36 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.RequestOp;
+import io.kvorum.benchmarks.compare.Figure;
+import io.kvorum.benchmarks.compare.Trial;
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LoadConnections;
+import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.profile.ServerCounters;
 import io.kvorum.server.Kvorum;
 import java.net.URI;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class YcsbTest {
-    private final Kvorum member = Kvorum.embedded().inMemory().port(0).start();
+    /** The data and the row cache are this much smaller than in a default run. */
+    private static final int SCALE = 10;
+
+    private final Kvorum member = Kvorum.embedded()
+            .inMemory()
+            .port(0)
+            .setting("row-cache-bytes", "" + (32 << 20) / SCALE)
+            .start();
+    private final ClientAddress address =
+            new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false);
     private final ClientPool clients = new ClientPool(
-            new LoadConnections(
-                    new ClientAddress(URI.create(member.clientEndpoint()).getPort(), false), 1),
-            List.of());
+            new LoadConnections(address, 1), List.of(), () -> ServerCounters.read(List.of(address), List.of()));
 
     @AfterEach
     void stop() {
@@ -47,6 +60,35 @@ final class YcsbTest {
         assertThat(operations).isEqualTo(200);
         assertThat(readAll().getHeader().getRevision() - revision).isEqualTo(writes);
         assertThat(readAll().getCount()).isEqualTo(50 + inserts);
+    }
+
+    @Test
+    void withTheDefaultsManyReadsReachTheStorage() throws InterruptedException {
+        int count = YcsbTrial.DEFAULT_RECORDS / SCALE;
+        YcsbRecords records = new YcsbRecords(clients, count);
+        clients.run(n -> n < count / 100, n -> records.insert(100));
+        LongConsumer workloadC = n -> YcsbWorkload.CORE.get(2).execute(records, n);
+        // Enough to fill the half of the cache that holds rows that were read.
+        clients.run(n -> n < 4_000, workloadC);
+
+        Profile profile = clients.run(n -> n < 1_000, workloadC).profile();
+
+        assertThat(profile.used().metrics().get("kvorum_storage_rows_total{method=\"get\"}"))
+                .isGreaterThan(400);
+    }
+
+    @Test
+    void theTrialEndsWithDeletionsAndACompaction() throws InterruptedException {
+        List<Trial.Result> results = new YcsbTrial(5, 1e-9).run(clients);
+
+        assertThat(results).map(Trial.Result::workload).endsWith("YCSB F", "YCSB deletions", "YCSB compaction");
+        assertThat(results).allMatch(result -> result.figures().containsKey(Figure.CPU));
+        assertThat(readAll().getCount()).isEqualTo(4);
+        RangeRequest history = RangeRequest.newBuilder()
+                .setKey(readAll().getKvs(0).getKey())
+                .setRevision(readAll().getHeader().getRevision() - 1)
+                .build();
+        assertThatThrownBy(() -> clients.read(history)).hasMessageContaining("compacted");
     }
 
     @Test
@@ -77,6 +119,19 @@ final class YcsbTest {
 
         assertThat(counts[0] / counts[9]).isCloseTo(Math.pow(10, 0.99), withinPercentage(5));
         assertThat(counts[0] / counts[99]).isCloseTo(Math.pow(100, 0.99), withinPercentage(10));
+    }
+
+    @Test
+    void scrambledRanksHaveAFewPopularRecordsAndAUniformTail() {
+        Zipfian ranks = new Zipfian(1_000);
+        SplittableRandom random = new SplittableRandom(1);
+        int[] drawn = IntStream.generate(() -> ranks.nextScrambled(random))
+                .limit(100_000)
+                .toArray();
+
+        // Of a total weight of 26.469, rank 0 has 1, ranks 500 to 999 have 0.74, and 18.74 is spread evenly.
+        assertThat(IntStream.of(drawn).filter(rank -> rank == 0).count()).isCloseTo(3_849, withinPercentage(5));
+        assertThat(IntStream.of(drawn).filter(rank -> rank >= 500).count()).isCloseTo(38_196, withinPercentage(2));
     }
 
     private YcsbRecords load(int count) throws InterruptedException {

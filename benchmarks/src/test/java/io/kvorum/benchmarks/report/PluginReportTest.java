@@ -60,7 +60,7 @@ final class PluginReportTest {
             case "$*" in
               *--typo*) echo 'kvorum: unknown flag --typo'; exit 2 ;;
               *--print-config) for flag; do echo "${flag#--}  # flag"; done | sed 's/=/: /' ;;
-              *) echo 'kvorum: no such storage'; exit 1 ;;
+              *) echo "flags: $*"; echo 'kvorum: no such storage'; exit 1 ;;
             esac
             """);
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
@@ -243,11 +243,27 @@ final class PluginReportTest {
         assertThat(page()).contains("the default server failed");
     }
 
+    @Test
+    void commonSettingsReachTheBaselineAndAnyCandidateCanBeTheBaseline() throws IOException {
+        String common = "--common-settings=--wal=file --row-cache-bytes=0";
+        assertThat(report(PASSED, MINE, common, "--checks=performance")).isEqualTo(3);
+        assertThat(console.toString())
+                .contains("the default server failed")
+                .containsPattern("flags: .* --wal=file --row-cache-bytes=0\\R");
+
+        assertThat(report(PASSED, MINE, "other=--wal=chronicle", common, "--baseline=other", "--checks=performance"))
+                .isEqualTo(1);
+        assertThat(page())
+                .contains("other, workload ycsb", "--wal=file --row-cache-bytes=0 --wal=chronicle")
+                .containsPattern("Replay: .*--baseline=other .*--common-settings=--wal=file .* other=--wal=chronicle");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         mine=               | --checks=power        | is not one of rules, simulation, protocol
         mine=               | --members=0           | --members must be between
         mine=               | --scenario=none.txt   | none.txt
+        mine=               | --baseline=other      | 'other' is not one of mine
         mine=               | --cuts=0              | --cuts must be at least 1
         mine=               | --seconds=NaN         | --seconds must be positive
         mine=               | --replay-archive=none | --replay-archive:

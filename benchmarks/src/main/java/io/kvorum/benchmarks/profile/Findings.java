@@ -1,0 +1,139 @@
+package io.kvorum.benchmarks.profile;
+
+import static io.kvorum.benchmarks.profile.Numbers.text;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+
+/** States in words where each candidate differs most from the baseline, and what the figures leave out. */
+public final class Findings {
+    /** A JVM reads some of its own files late, so a few reads from the disk do not show that the data left the page cache. */
+    private static final double DISK_READ_BYTES_IGNORED = 4 << 20;
+
+    /** A method that accounts for less of a difference does not explain it. */
+    private static final double EXPLAINING_PERCENT = 50;
+
+    private record MethodDifference(Difference difference, Method method) {
+        double size() {
+            return difference.relative(difference.in(method));
+        }
+    }
+
+    private final Profiles profiles;
+    private final BinaryOperator<String> rateLabel;
+
+    /** @param rateLabel says, for a workload and a candidate, whether its rate differs from the baseline's by more than the noise */
+    public Findings(Profiles profiles, BinaryOperator<String> rateLabel) {
+        this.profiles = profiles;
+        this.rateLabel = rateLabel;
+    }
+
+    public List<String> sentences() {
+        List<String> sentences = new ArrayList<>();
+        profiles.servers().stream().skip(1).forEach(candidate -> sentences.addAll(differences(candidate)));
+        for (String server : profiles.servers()) {
+            if (runs(server).stream().anyMatch(run -> !run.hasCalls())) {
+                sentences.add(
+                        "The calls and caches of " + server + " were not measured: its client URL did not serve the"
+                                + " metric kvorum_storage_call_duration_seconds at /metrics. That needs a current server, and the client"
+                                + " transport http without TLS.");
+            }
+        }
+        pageCache().ifPresent(sentences::add);
+        return sentences;
+    }
+
+    /** The workload whose rate differs most, and the method whose time differs most unless the first sentence names it. */
+    private List<String> differences(String candidate) {
+        List<Difference> all = Difference.of(profiles, candidate);
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        Difference largest = all.stream()
+                .max(Comparator.comparingDouble(difference -> difference.relative(difference.elapsed())))
+                .orElseThrow();
+        List<String> sentences = new ArrayList<>(List.of(ofRate(candidate, largest)));
+        all.stream()
+                .flatMap(difference -> difference.methods().map(method -> new MethodDifference(difference, method)))
+                .max(Comparator.comparingDouble(MethodDifference::size))
+                .filter(found -> found.size() > 0 && !largest.cause().equals(Optional.of(found.method())))
+                .ifPresent(found -> sentences.add(ofMethod(candidate, found.difference(), found.method())));
+        return sentences;
+    }
+
+    private String ofRate(String candidate, Difference difference) {
+        return "The largest difference between %s and %s is in %s (%s): %s takes %s µs per operation instead of %s µs, and %s µs of CPU time instead of %s µs.%s"
+                .formatted(
+                        candidate,
+                        profiles.servers().get(0),
+                        difference.workload(),
+                        rateLabel.apply(difference.workload(), candidate),
+                        candidate,
+                        text(difference.candidate().elapsedMicros()),
+                        text(difference.baseline().elapsedMicros()),
+                        text(difference.candidate().cpuMicros()),
+                        text(difference.baseline().cpuMicros()),
+                        difference.hasCalls() ? " " + cause(difference) : "");
+    }
+
+    private static String cause(Difference difference) {
+        String elsewhere = " Compare the other methods, the background calls and the CPU time.";
+        return difference
+                .cause()
+                .map(method -> {
+                    double percent = difference.percentIn(method);
+                    String share = percent > 100
+                            ? "more than the whole difference: calls on several threads overlap, or time was saved elsewhere."
+                            : text(percent) + " % of the difference." + (percent < EXPLAINING_PERCENT ? elsewhere : "");
+                    return "The method that contributes most is %s, with %s. That is %s"
+                            .formatted(method.title(), difference.describe(method), share);
+                })
+                .orElse("No method that requests wait for contributes to it." + elsewhere);
+    }
+
+    private static String ofMethod(String candidate, Difference difference, Method method) {
+        return "The method of %s whose time differs most is %s, in %s: %s.%s"
+                .formatted(
+                        candidate,
+                        method.title(),
+                        difference.workload(),
+                        difference.describe(method),
+                        method.isBackground()
+                                ? " Requests do not wait for it, but share the CPU and the disk with it."
+                                : "");
+    }
+
+    private Optional<String> pageCache() {
+        List<String> reading = new ArrayList<>();
+        for (String server : profiles.servers()) {
+            double bytes = runs(server).stream()
+                    .mapToDouble(run -> run.used().diskReadBytes())
+                    .max()
+                    .orElse(0);
+            if (Double.isNaN(bytes)) {
+                return Optional.of("Only Linux reports whether the data fitted in the page cache.");
+            }
+            if (bytes > DISK_READ_BYTES_IGNORED) {
+                reading.add(server + " read up to " + text(bytes / (1 << 20)) + " MiB");
+            }
+        }
+        if (!reading.isEmpty()) {
+            return Optional.of("The data did not fit in the page cache, or the storage bypasses it: in one workload, "
+                    + String.join(" and ", reading) + " from the disk.");
+        }
+        return profiles.workloads().isEmpty()
+                ? Optional.empty()
+                : Optional.of("The data fitted in the page cache: no workload read more than "
+                        + text(DISK_READ_BYTES_IGNORED / (1 << 20))
+                        + " MiB from the disk. The times of reads therefore do not include the disk's latency.");
+    }
+
+    private List<Profile> runs(String server) {
+        return profiles.workloads().stream()
+                .flatMap(workload -> profiles.runs(workload, server).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,122 @@
+package io.kvorum.benchmarks.profile;
+
+import static io.kvorum.benchmarks.profile.Numbers.text;
+
+import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.check.Table.Cell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToDoubleFunction;
+
+/** The report's tables of profiles. A cell's text is the figure of all runs together, and its rounds are those of each run. */
+public final class ProfileTables {
+    private static final String NOT_MEASURED = "not measured";
+
+    private record Column(String heading, ToDoubleBiFunction<Profile, Method> figure) {}
+
+    private static final List<Column> COLUMNS = List.of(
+            new Column("calls/op", Profile::callsPerOperation),
+            new Column("rows/call", Profile::rowsPerCall),
+            new Column("bytes/call", Profile::bytesPerCall),
+            new Column("µs/call", Profile::microsPerCall),
+            new Column("µs/op", Profile::micros));
+
+    private final Profiles profiles;
+
+    public ProfileTables(Profiles profiles) {
+        this.profiles = profiles;
+    }
+
+    public List<Table> tables() {
+        List<Table> tables = new ArrayList<>(List.of(differences(), caches()));
+        profiles.workloads().forEach(workload -> tables.add(calls(workload)));
+        return tables;
+    }
+
+    private Table differences() {
+        List<List<Cell>> rows = new ArrayList<>();
+        for (String candidate : profiles.servers().subList(1, profiles.servers().size())) {
+            for (Difference difference : Difference.of(profiles, candidate)) {
+                Optional<Method> cause = difference.cause();
+                rows.add(Table.row(
+                        difference.workload(),
+                        candidate,
+                        signed(difference.elapsed()),
+                        signed(difference.candidate().cpuMicros()
+                                - difference.baseline().cpuMicros()),
+                        cause.map(Method::title).orElse(difference.hasCalls() ? "none" : NOT_MEASURED),
+                        cause.map(method -> signed(difference.in(method))).orElse("")));
+            }
+        }
+        return new Table(
+                "Differences from the baseline",
+                List.of(
+                        "workload",
+                        "server",
+                        "elapsed µs/op",
+                        "CPU µs/op",
+                        "method that contributes most",
+                        "its µs/op"),
+                rows);
+    }
+
+    private static String signed(double value) {
+        return (value > 0 ? "+" : "") + text(value);
+    }
+
+    private Table caches() {
+        List<String> headings = new ArrayList<>(List.of("workload", "figure"));
+        headings.addAll(profiles.servers());
+        List<List<Cell>> rows = new ArrayList<>();
+        for (String workload : profiles.workloads()) {
+            List<Cell> storage = new ArrayList<>(Table.row(workload, "reads that reached the storage %"));
+            List<Cell> disk = new ArrayList<>(Table.row(workload, "bytes read from disk/op"));
+            for (String server : profiles.servers()) {
+                storage.add(fromMetrics(workload, server, Profile::storageReadPercent));
+                disk.add(cell(workload, server, run -> run.used().diskReadBytes() / run.operations()));
+            }
+            for (List<Cell> row : List.of(storage, disk)) {
+                if (row.stream().skip(2).anyMatch(cell -> !cell.text().isEmpty())) {
+                    rows.add(row);
+                }
+            }
+        }
+        return new Table("Caches", headings, rows);
+    }
+
+    private Table calls(String workload) {
+        List<String> headings = new ArrayList<>(List.of("method", "server"));
+        COLUMNS.forEach(column -> headings.add(column.heading()));
+        List<List<Cell>> rows = new ArrayList<>();
+        for (Method method : profiles.methods(workload)) {
+            for (String server : profiles.servers()) {
+                List<Cell> row = new ArrayList<>(Table.row(method.title(), server));
+                COLUMNS.forEach(column -> row.add(
+                        fromMetrics(workload, server, run -> column.figure().applyAsDouble(run, method))));
+                rows.add(row);
+            }
+        }
+        return new Table("Calls in " + workload, headings, rows, true);
+    }
+
+    private Cell fromMetrics(String workload, String server, ToDoubleFunction<Profile> figure) {
+        return profiles.total(workload, server).filter(Profile::hasCalls).isPresent()
+                ? cell(workload, server, figure)
+                : Cell.of(NOT_MEASURED);
+    }
+
+    private Cell cell(String workload, String server, ToDoubleFunction<Profile> figure) {
+        return new Cell(
+                profiles.total(workload, server)
+                        .map(total -> text(figure.applyAsDouble(total)))
+                        .orElse(NOT_MEASURED),
+                profiles.runs(workload, server).stream()
+                        .mapToDouble(figure)
+                        .filter(Double::isFinite)
+                        .sorted()
+                        .boxed()
+                        .toList());
+    }
+}

@@ -1,0 +1,108 @@
+package io.kvorum.benchmarks.profile;
+
+import io.kvorum.benchmarks.load.ClientAddress;
+import io.kvorum.benchmarks.server.MeasuredMember;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.usage.ProcessUsage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * A server's totals at one moment, or their increase between two moments.
+ *
+ * @param metrics the mean of the members, by series, such as {@code kvorum_cache_hits_total{cache="row"}}; empty if a member does
+ *     not serve them
+ * @param cpuSeconds of all members together
+ * @param diskReadBytes what all members have read from a device, and thus not from the page cache; NaN if the system does not say
+ */
+public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, double diskReadBytes) {
+    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final Pattern SAMPLE = Pattern.compile(
+            "(?m)^(kvorum_(?:storage|wal|cache)_\\w+\\{(?:method|cache)=\"\\w+\"}) (\\d+(?:\\.\\d+)?(?:[eE][-+]?\\d+)?)$");
+
+    public ServerCounters {
+        metrics = Map.copyOf(metrics);
+    }
+
+    public static ServerCounters read(MeasuredServer server) {
+        return read(server.members().stream().map(MeasuredMember::address).toList(), server.pids());
+    }
+
+    /** Reads the members' {@code /metrics} and their processes' counters. */
+    public static ServerCounters read(List<ClientAddress> members, List<Long> pids) {
+        return new ServerCounters(
+                mean(members.stream().map(ServerCounters::metricsPage).toList()),
+                pids.stream().mapToDouble(ProcessUsage::cpuSeconds).sum(),
+                ProcessUsage.HAS_PROC
+                        ? pids.stream().mapToDouble(ProcessUsage::readBytes).sum()
+                        : Double.NaN);
+    }
+
+    /** Empty if the member has no such page: a client transport need not serve HTTP. */
+    private static String metricsPage(ClientAddress member) {
+        try {
+            URLConnection connection = URI.create("http://127.0.0.1:" + member.port() + "/metrics")
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
+            connection.setRequestProperty("Connection", "close");
+            try (InputStream page = connection.getInputStream()) {
+                return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+            }
+        } catch (IOException notServed) {
+            return "";
+        }
+    }
+
+    /** @param pages in Prometheus's text format, one for each member */
+    static Map<String, Double> mean(List<String> pages) {
+        Map<String, Double> mean = new HashMap<>();
+        if (!pages.contains("")) {
+            pages.stream()
+                    .flatMap(page -> SAMPLE.matcher(page).results())
+                    .forEach(sample -> mean.merge(
+                            sample.group(1), Double.parseDouble(sample.group(2)) / pages.size(), Double::sum));
+        }
+        return mean;
+    }
+
+    /** The increase of the counters. Gauges keep their current value. */
+    public ServerCounters since(ServerCounters earlier) {
+        return combine(earlier, (now, then) -> now - then);
+    }
+
+    ServerCounters plus(ServerCounters other) {
+        return combine(other, Double::sum);
+    }
+
+    /** Keeps only the series that both have, so that a failed scrape gives no figure instead of a wrong one. */
+    private ServerCounters combine(ServerCounters other, DoubleBinaryOperator operator) {
+        Map<String, Double> combined = new HashMap<>();
+        metrics.forEach((series, value) -> {
+            Double second = other.metrics.get(series);
+            if (second != null) {
+                boolean counter = series.matches("\\w+_(total|sum|count)\\{.*");
+                combined.put(series, counter ? operator.applyAsDouble(value, second) : value);
+            }
+        });
+        return new ServerCounters(
+                combined,
+                operator.applyAsDouble(cpuSeconds, other.cpuSeconds),
+                operator.applyAsDouble(diskReadBytes, other.diskReadBytes));
+    }
+
+    /** NaN if there is no such series. */
+    double value(String metric, String label, String labelValue) {
+        return metrics.getOrDefault(metric + "{" + label + "=\"" + labelValue + "\"}", Double.NaN);
+    }
+}

@@ -2,6 +2,7 @@ package io.kvorum.state.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.protobuf.ByteString;
 import io.kvorum.api.authpb.Permission;
 import io.kvorum.api.authpb.Role;
 import io.kvorum.api.authpb.User;
@@ -10,11 +11,12 @@ import io.kvorum.api.error.KvorumException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Function;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Users and roles at one revision of theirs, and whether they count. Immutable; a change makes another one, so that what is
@@ -27,18 +29,18 @@ public final class AuthView {
     /** That of a new store (R212). */
     public static final long FIRST_REVISION = 1;
 
-    /** Nobody is there, and everybody may do everything. */
-    public static final AuthView NONE = new AuthView(false, FIRST_REVISION, List.of(), List.of());
-
     private static final long REMEMBERED_USERS_MAX = 10_000;
     /** The order of names (R237). */
     public static final Comparator<String> BY_BYTES = (one, other) ->
             Arrays.compareUnsigned(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
 
+    /** Nobody is there, and everybody may do everything. */
+    public static final AuthView NONE = new AuthView(false, FIRST_REVISION, List.of(), List.of());
+
     private final boolean enabled;
     private final long revision;
-    private final SortedMap<String, User> users;
-    private final SortedMap<String, Role> roles;
+    private final PSortedMap<String, User> users;
+    private final PSortedMap<String, Role> roles;
     private final Cache<String, UserRights> rights = Caffeine.newBuilder()
             .maximumSize(REMEMBERED_USERS_MAX)
             .executor(Runnable::run)
@@ -49,12 +51,14 @@ public final class AuthView {
 
     /** Makes one of all that it has. */
     public AuthView(boolean enabled, long revision, Collection<User> users, Collection<Role> roles) {
-        this(enabled, revision, new TreeMap<>(BY_BYTES), new TreeMap<>(BY_BYTES));
-        users.forEach(user -> this.users.put(user.getName().toStringUtf8(), user));
-        roles.forEach(role -> this.roles.put(role.getName().toStringUtf8(), role));
+        this(
+                enabled,
+                revision,
+                plus(TreePMap.empty(BY_BYTES), users, User::getName),
+                plus(TreePMap.empty(BY_BYTES), roles, Role::getName));
     }
 
-    private AuthView(boolean enabled, long revision, SortedMap<String, User> users, SortedMap<String, Role> roles) {
+    private AuthView(boolean enabled, long revision, PSortedMap<String, User> users, PSortedMap<String, Role> roles) {
         this.enabled = enabled;
         this.revision = revision;
         this.users = users;
@@ -73,12 +77,12 @@ public final class AuthView {
 
     /** All users by name, in the order of the names' bytes (R237). */
     public SortedMap<String, User> users() {
-        return Collections.unmodifiableSortedMap(users);
+        return users;
     }
 
     /** All roles by name, in the order of the names' bytes (R237). */
     public SortedMap<String, Role> roles() {
-        return Collections.unmodifiableSortedMap(roles);
+        return roles;
     }
 
     /** @throws KvorumException if there is no such user (R231) */
@@ -111,32 +115,32 @@ public final class AuthView {
 
     /** The next revision with one user more, or another one under its name. */
     public AuthView with(User user) {
-        SortedMap<String, User> changed = new TreeMap<>(users);
-        changed.put(user.getName().toStringUtf8(), user);
-        return new AuthView(enabled, revision + 1, changed, roles);
+        return new AuthView(enabled, revision + 1, users.plus(user.getName().toStringUtf8(), user), roles);
     }
 
     /** The next revision without a user. */
     public AuthView withoutUser(String name) {
-        SortedMap<String, User> changed = new TreeMap<>(users);
-        changed.remove(name);
-        return new AuthView(enabled, revision + 1, changed, roles);
+        return new AuthView(enabled, revision + 1, users.minus(name), roles);
     }
 
     /** The next revision with one role more, or another one under its name. */
     public AuthView with(Role role) {
-        SortedMap<String, Role> changed = new TreeMap<>(roles);
-        changed.put(role.getName().toStringUtf8(), role);
-        return new AuthView(enabled, revision + 1, users, changed);
+        return new AuthView(
+                enabled, revision + 1, users, roles.plus(role.getName().toStringUtf8(), role));
     }
 
     /** The next revision without a role; the users given have lost it. */
     public AuthView withoutRole(String name, Collection<User> withoutIt) {
-        SortedMap<String, Role> changed = new TreeMap<>(roles);
-        changed.remove(name);
-        SortedMap<String, User> changedUsers = new TreeMap<>(users);
-        withoutIt.forEach(user -> changedUsers.put(user.getName().toStringUtf8(), user));
-        return new AuthView(enabled, revision + 1, changedUsers, changed);
+        return new AuthView(enabled, revision + 1, plus(users, withoutIt, User::getName), roles.minus(name));
+    }
+
+    private static <T> PSortedMap<String, T> plus(
+            PSortedMap<String, T> byName, Collection<T> added, Function<T, ByteString> name) {
+        PSortedMap<String, T> result = byName;
+        for (T one : added) {
+            result = result.plus(name.apply(one).toStringUtf8(), one);
+        }
+        return result;
     }
 
     /** What a caller may do now. Costs nothing while users do not count. */

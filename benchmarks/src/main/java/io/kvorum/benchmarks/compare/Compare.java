@@ -113,6 +113,24 @@ final class Compare implements Callable<Integer> {
     private List<SettledClusters.Network> settled = List.of();
 
     @Option(
+            names = "--settled-workloads",
+            split = ",",
+            paramLabel = "NAME",
+            description = "The parts of --settled to run, of: ${COMPLETION-CANDIDATES} (default: all).")
+    private List<SettledClusters.Selectable> settledWorkloads = List.of(SettledClusters.Selectable.values());
+
+    @Option(
+            names = "--tenfold",
+            arity = "0..1",
+            split = ",",
+            fallbackValue = Tenfold.ALL,
+            paramLabel = "OPERATION",
+            completionCandidates = Tenfold.Names.class,
+            description =
+                    "Instead of workloads: operations at their usual size and at ten times that size, of: ${COMPLETION-CANDIDATES} (if none given: ${FALLBACK-VALUE}).")
+    private List<String> tenfold = List.of();
+
+    @Option(
             names = "--rate-plot",
             paramLabel = "FILE.svg",
             description = "Instead of workloads: plots the put rate of new servers over their first --seconds.")
@@ -145,7 +163,7 @@ final class Compare implements Callable<Integer> {
     @Option(
             names = "--scale",
             description =
-                    "Multiplies the numbers of requests in first-minutes and --settled, for a trial run (default: ${DEFAULT-VALUE}).")
+                    "Multiplies the numbers of requests in first-minutes and --settled, and the sizes in --tenfold, for a trial run (default: ${DEFAULT-VALUE}).")
     private double scale = 1;
 
     @Option(names = "--rounds", description = "Rounds; the table shows medians (default: ${DEFAULT-VALUE}).")
@@ -232,10 +250,15 @@ final class Compare implements Callable<Integer> {
             return 0;
         }
         if (!settled.isEmpty()) {
-            Comparison comparison = new SettledClusters(new EtcdBenchmark(etcdBenchmark, keys), scale, progress)
+            Comparison comparison = new SettledClusters(
+                            new EtcdBenchmark(etcdBenchmark, keys), settledWorkloads, scale, progress)
                     .run(commands, settled, rounds);
             System.out.print(
                     new BaselineReport(comparison).table() + new Verdict(Goal.ofSettledClusters()).of(comparison));
+            return 0;
+        }
+        if (!tenfold.isEmpty()) {
+            sideBySide(commands, running -> new Tenfold(tenfold, scale, progress).run(running, System.out));
             return 0;
         }
         if (ratePlot != null) {
@@ -276,13 +299,30 @@ final class Compare implements Callable<Integer> {
                 "--freeze and --failover-plot need --failover");
         require(scale > 0, "--scale must be positive");
         require(settled.isEmpty() || etcdBenchmark != null, "--settled needs --etcd-benchmark");
-        for (String option :
-                settled.isEmpty() ? List.of("--etcd-benchmark", "--scenarios", "--scale") : List.of("--scenarios")) {
+        for (String name : tenfold) {
             require(
-                    !specification.commandLine().getParseResult().hasMatchedOption(option)
-                            || List.of(FirstMinutes.NAME).equals(workloads),
-                    option + " needs --workloads=" + FirstMinutes.NAME);
+                    Tenfold.Names.accepted().contains(name),
+                    "no operation '" + name + "'; there are " + String.join(", ", Tenfold.Names.accepted()));
         }
+        boolean firstMinutes = List.of(FirstMinutes.NAME).equals(workloads);
+        String needed = "--workloads=" + FirstMinutes.NAME;
+        requireFor("--scenarios", firstMinutes, needed);
+        requireFor("--etcd-benchmark", firstMinutes || !settled.isEmpty(), needed + " or --settled");
+        requireFor(
+                "--scale",
+                firstMinutes || !settled.isEmpty() || !tenfold.isEmpty(),
+                needed + ", --settled or --tenfold");
+        requireFor("--settled-workloads", !settled.isEmpty(), "--settled");
+        requireFor(
+                "--tenfold",
+                withUsers.isEmpty() && settled.isEmpty() && workloads == null,
+                "a run without --with-users, --settled and --workloads");
+    }
+
+    private void requireFor(String option, boolean condition, String needed) {
+        require(
+                condition || !specification.commandLine().getParseResult().hasMatchedOption(option),
+                option + " needs " + needed);
     }
 
     private void require(boolean condition, String message) {

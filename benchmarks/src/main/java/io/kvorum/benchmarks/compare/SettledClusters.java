@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,9 +19,10 @@ import java.util.function.Function;
  * Measures clusters of three whose JIT compilers have finished. The clusters of all servers run side by side, get the same warm-up, and then
  * take turns in each workload of each round.
  *
+ * @param selected the workloads to measure; the warm-up does not depend on them
  * @param scale multiplies all numbers of requests
  */
-record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
+record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, double scale, PrintWriter progress) {
     static final String PUTS = "puts, 300 clients";
     static final String TLS_PUTS = "puts, 300 clients, mutual TLS";
     static final String PACED_PUTS = "200 puts per second";
@@ -46,11 +48,29 @@ record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
         }
     }
 
+    /** The workloads, for the command line. */
+    enum Selectable {
+        PUTS,
+        ONE_CLIENT,
+        PACED_PUTS,
+        READS,
+        KEEP_ALIVES,
+        WATCHES,
+        TLS_PUTS,
+        NEAR_READS,
+        FAR_READS;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
     private interface Load {
         Map<Figure, Double> on(MeasuredServer server) throws InterruptedException;
     }
 
-    private record Row(String name, List<Figure> figures, Load load) {}
+    private record Row(Selectable workload, String name, List<Figure> figures, Load load) {}
 
     Comparison run(List<ServerCommand> servers, List<Network> networks, int rounds)
             throws InterruptedException, IOException {
@@ -70,7 +90,7 @@ record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
         }
         if (networks.contains(Network.TLS)) {
             try (MutualTls tls = MutualTls.create(servers.get(0).root())) {
-                List<Row> rows = List.of(new Row(TLS_PUTS, RATES, puts(40_000, 300)));
+                List<Row> rows = List.of(new Row(Selectable.TLS_PUTS, TLS_PUTS, RATES, puts(40_000, 300)));
                 measure(
                         clusters,
                         cluster -> tls.secure(cluster).start(),
@@ -83,8 +103,8 @@ record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
         if (networks.contains(Network.DELAYED)) {
             try (PeerDelay delay = new PeerDelay()) {
                 List<Row> rows = List.of(
-                        new Row(NEAR_READS, LATENCIES, followerReads(delay, 2, 500)),
-                        new Row(FAR_READS, LATENCIES, followerReads(delay, 40, 50)));
+                        new Row(Selectable.NEAR_READS, NEAR_READS, LATENCIES, followerReads(delay, 2, 500)),
+                        new Row(Selectable.FAR_READS, FAR_READS, LATENCIES, followerReads(delay, 40, 50)));
                 measure(clusters, delay::start, List.of(followerReads(delay, 0, 30_000)), rows, rounds, comparison);
             }
         }
@@ -93,22 +113,36 @@ record SettledClusters(EtcdBenchmark tool, double scale, PrintWriter progress) {
 
     private List<Row> plainRows() {
         return List.of(
-                new Row(PUTS, List.of(Figure.RATE, Figure.P99, Figure.RESIDENT, Figure.FAILURES), puts(40_000, 300)),
-                new Row("puts, one client", RATES, puts(2_000, 1)),
-                new Row(PACED_PUTS, LATENCIES, server -> tool.pacedPuts(server, scaled(1_500), 200)),
-                new Row("linearizable reads, 300 clients", RATES, reads(30_000)),
-                new Row(KEEP_ALIVES, RATES, keepAlives(30_000)),
-                new Row(WATCHES, LATENCIES, watches(200, 4)));
+                new Row(
+                        Selectable.PUTS,
+                        PUTS,
+                        List.of(Figure.RATE, Figure.P99, Figure.RESIDENT, Figure.FAILURES),
+                        puts(40_000, 300)),
+                new Row(Selectable.ONE_CLIENT, "puts, one client", RATES, puts(2_000, 1)),
+                new Row(
+                        Selectable.PACED_PUTS,
+                        PACED_PUTS,
+                        LATENCIES,
+                        server -> tool.pacedPuts(server, scaled(1_500), 200)),
+                new Row(Selectable.READS, "linearizable reads, 300 clients", RATES, reads(30_000)),
+                new Row(Selectable.KEEP_ALIVES, KEEP_ALIVES, RATES, keepAlives(30_000)),
+                new Row(Selectable.WATCHES, WATCHES, LATENCIES, watches(200, 4)));
     }
 
     private void measure(
             List<ServerCommand> clusters,
             Function<ServerCommand, MeasuredServer> start,
             List<Load> warmUp,
-            List<Row> rows,
+            List<Row> available,
             int rounds,
             Comparison comparison)
             throws InterruptedException {
+        List<Row> rows = available.stream()
+                .filter(row -> selected.contains(row.workload()))
+                .toList();
+        if (rows.isEmpty()) {
+            return;
+        }
         List<MeasuredServer> running = new ArrayList<>();
         try {
             for (ServerCommand cluster : clusters) {

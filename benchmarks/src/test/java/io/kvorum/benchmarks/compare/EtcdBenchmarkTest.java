@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +87,10 @@ final class EtcdBenchmarkTest {
         assumeTrue(Files.isExecutable(program), "needs -Dkvorum.etcd37 with etcd's benchmark in the same folder");
         ServerCommand server = new ServerCommand("etcd", 1, ServerCommand.memberWords(List.of(etcd), ""), directory);
         SettledClusters clusters = new SettledClusters(
-                new EtcdBenchmark(program.toString(), 100), 0.004, new PrintWriter(new StringWriter()));
+                new EtcdBenchmark(program.toString(), 100),
+                EnumSet.complementOf(EnumSet.of(SettledClusters.Selectable.NEAR_READS)),
+                0.004,
+                new PrintWriter(new StringWriter()));
 
         Comparison comparison = clusters.run(
                 List.of(server), List.of(SettledClusters.Network.PLAIN, SettledClusters.Network.DELAYED), 1);
@@ -97,6 +101,8 @@ final class EtcdBenchmarkTest {
                     .as(workload)
                     .containsExactly(0.0);
         }
+        assertThat(comparison.rounds(SettledClusters.NEAR_READS, "etcd", Figure.FAILURES))
+                .isEmpty();
         assertThat(directory).isEmptyDirectory();
     }
 }

@@ -31,8 +31,17 @@ public record Profile(long operations, double seconds, ServerCounters used) {
 
     /** Of the rows that requests needed, the percentage that was not in the member's row cache. */
     public double storageReadPercent() {
-        double misses = used.value("kvorum_cache_misses_total", "cache", "row");
-        return 100 * misses / (misses + used.value("kvorum_cache_hits_total", "cache", "row"));
+        return missPercent("row");
+    }
+
+    /** Of the entries that were sent to followers, the percentage that was no longer in memory. */
+    double logReadPercent() {
+        return missPercent("log");
+    }
+
+    private double missPercent(String cache) {
+        double misses = used.value("kvorum_cache_misses_total", "cache", cache);
+        return 100 * misses / (misses + used.value("kvorum_cache_hits_total", "cache", cache));
     }
 
     public double rowCacheBytes() {

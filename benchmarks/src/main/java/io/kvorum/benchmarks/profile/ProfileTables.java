@@ -7,8 +7,10 @@ import io.kvorum.benchmarks.check.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** The report's tables of profiles. A cell's text is the figure of all runs together, and its rounds are those of each run. */
 public final class ProfileTables {
@@ -71,19 +73,28 @@ public final class ProfileTables {
         headings.addAll(profiles.servers());
         List<List<Cell>> rows = new ArrayList<>();
         for (String workload : profiles.workloads()) {
-            List<Cell> storage = new ArrayList<>(Table.row(workload, "reads that reached the storage %"));
-            List<Cell> disk = new ArrayList<>(Table.row(workload, "bytes read from disk/op"));
-            for (String server : profiles.servers()) {
-                storage.add(fromMetrics(workload, server, Profile::storageReadPercent));
-                disk.add(cell(workload, server, run -> run.used().diskReadBytes() / run.operations()));
-            }
-            for (List<Cell> row : List.of(storage, disk)) {
-                if (row.stream().skip(2).anyMatch(cell -> !cell.text().isEmpty())) {
-                    rows.add(row);
-                }
-            }
+            rows.add(row(
+                    workload,
+                    "reads that reached the storage %",
+                    server -> fromMetrics(workload, server, Profile::storageReadPercent)));
+            rows.add(row(
+                    workload,
+                    "entries for followers that were read from the log %",
+                    server -> cell(workload, server, Profile::logReadPercent)));
+            rows.add(row(
+                    workload,
+                    "bytes read from disk/op",
+                    server -> cell(workload, server, run -> run.used().diskReadBytes() / run.operations())));
         }
+        rows.removeIf(row -> row.stream().skip(2).allMatch(cell -> cell.text().isEmpty()));
         return new Table("Caches", headings, rows);
+    }
+
+    private List<Cell> row(String workload, String figure, Function<String, Cell> cellOfServer) {
+        return Stream.concat(
+                        Table.row(workload, figure).stream(),
+                        profiles.servers().stream().map(cellOfServer))
+                .toList();
     }
 
     private Table calls(String workload) {

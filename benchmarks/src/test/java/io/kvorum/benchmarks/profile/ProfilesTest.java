@@ -37,6 +37,8 @@ final class ProfilesTest {
             kvorum_wal_bytes_total{method="append"} 5500000
             kvorum_cache_hits_total{cache="row"} 1000
             kvorum_cache_misses_total{cache="row"} 4000
+            kvorum_cache_hits_total{cache="log"} 990
+            kvorum_cache_misses_total{cache="log"} 10
             kvorum_cache_capacity_bytes{cache="row"} 1048576
             """;
     private static final Profile BASELINE = profile(1, 0, Map.of());
@@ -132,7 +134,8 @@ final class ProfilesTest {
                         "| log append | mine | 0.5 | 1 | 1,100 | 10 | 5 |")
                 .doesNotContain("load");
         assertThat(calls.rows().get(1).get(6).rounds()).map(Math::round).containsExactly(10L, 30L);
-        assertThat(table("Caches").markdown()).contains("| A | reads that reached the storage % | 80 | 80 |");
+        assertThat(table("Caches").markdown())
+                .contains("| A | reads that reached the storage % | 80 | 80 |", "read from the log % | 1 | 1 |");
     }
 
     @Test

@@ -38,6 +38,35 @@ final class RaftClusterTest {
     }
 
     @Test
+    void entriesForFollowersCountAsHitsOrMissesOfTheLogCache() {
+        cluster.found(3);
+        ClusterMember first = cluster.awaitLeader();
+        ClusterMember away = cluster.otherThan(first);
+        cluster.awaitAgreement();
+        away.crash(CrashLoss.NOTHING);
+        propose(first, 200);
+        cluster.runFor(Duration.ofSeconds(30));
+        assertThat(logCache(first, "hits")).isGreaterThanOrEqualTo(200);
+        assertThat(logCache(first, "misses")).isZero();
+
+        // After a restart, the entries that the storage has are only in the log.
+        for (ClusterMember member : cluster.members()) {
+            if (!member.equals(away)) {
+                member.crash(CrashLoss.NOTHING);
+                member.restart();
+            }
+        }
+        ClusterMember leader = cluster.awaitLeader();
+        away.restart();
+        cluster.awaitCommands(200, away);
+        assertThat(logCache(leader, "misses")).isGreaterThanOrEqualTo(200);
+    }
+
+    private static long logCache(ClusterMember member, String kind) {
+        return member.runtime().metrics().count("kvorum_cache_" + kind + "_total", "cache", "log");
+    }
+
+    @Test
     void aLeaderThatStopsHandsOver() {
         cluster.found(3);
         ClusterMember leader = cluster.awaitLeader();

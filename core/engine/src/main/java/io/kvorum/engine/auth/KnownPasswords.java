@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.Reply;
+import io.kvorum.state.cache.CacheMeters;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -17,6 +18,7 @@ public final class KnownPasswords {
     private static final int KNOWN_MAX = 10_000;
 
     private final Passwords passwords;
+    private final CacheMeters meters;
     private final Cache<Known, Boolean> known =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).executor(Runnable::run).build();
 
@@ -25,12 +27,13 @@ public final class KnownPasswords {
 
     public KnownPasswords(Passwords passwords) {
         this.passwords = passwords;
+        this.meters = CacheMeters.ofEntries(passwords.metrics(), "password", KNOWN_MAX);
     }
 
     /** @param reply gets whether the password belongs to the hash, on this thread or a lane */
     public void matches(PasswordClient client, String password, String hash, Reply<Boolean> reply) {
         Known wanted = new Known(hash, digest(password));
-        if (known.getIfPresent(wanted) != null) {
+        if (meters.count(known.getIfPresent(wanted) != null)) {
             reply.complete(true);
         } else {
             compare(client, password, wanted, reply);
@@ -40,7 +43,7 @@ public final class KnownPasswords {
     /** The same for a caller who has more to do than its thread has time for: the reply is called on a lane of passwords. */
     void matchesOnLane(PasswordClient client, String password, String hash, Reply<Boolean> reply) {
         Known wanted = new Known(hash, digest(password));
-        if (known.getIfPresent(wanted) != null) {
+        if (meters.count(known.getIfPresent(wanted) != null)) {
             passwords.accept(client, reply);
         } else {
             compare(client, password, wanted, reply);

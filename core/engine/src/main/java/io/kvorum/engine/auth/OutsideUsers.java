@@ -10,6 +10,7 @@ import io.kvorum.spi.auth.Authenticator;
 import io.kvorum.spi.auth.Credential;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.state.cache.CacheMeters;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class OutsideUsers implements Component {
 
     private final AuthenticatorChain chain;
     private final Clock clock;
+    private final CacheMeters meters;
     private final Cache<Credential, Verified> users;
     private final Cache<Credential, Boolean> rejections;
 
@@ -46,8 +48,10 @@ public final class OutsideUsers implements Component {
     public OutsideUsers(Map<String, Authenticator> authenticators, NodeRuntime runtime) {
         this.chain = new AuthenticatorChain(authenticators, runtime);
         this.clock = runtime.clock();
+        long usersBytes = Math.min(USERS_BYTES_MAX, runtime.clientMemory().bytesMax() / 6);
+        this.meters = CacheMeters.ofBytes(runtime.metrics(), "authenticator", usersBytes + REJECTIONS_BYTES_MAX);
         this.users = Caffeine.newBuilder()
-                .maximumWeight(Math.min(USERS_BYTES_MAX, runtime.clientMemory().bytesMax() / 6))
+                .maximumWeight(usersBytes)
                 .weigher((Credential credential, Verified verified) ->
                         bytes(credential) + ROLE_BYTES * verified.user().roles().size())
                 .expireAfter(Expiry.writing((Credential credential, Verified verified) -> Duration.ofMillis(
@@ -89,9 +93,11 @@ public final class OutsideUsers implements Component {
                 || (credential instanceof Credential.Token token
                         && token.value().length() > SECRET_LENGTH_MAX)
                 || rejections.getIfPresent(credential) != null) {
+            meters.hits().increment();
             next.run();
             return;
         }
+        meters.misses().increment();
         Reply<Optional<OutsideUser>> resumed = onExecutor(context, Reply.of(user -> next.run(), reply::fail));
         chain.authenticate(credential, resumed.from(user -> remember(credential, user)));
     }

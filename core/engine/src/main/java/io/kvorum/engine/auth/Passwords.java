@@ -8,6 +8,7 @@ import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.engine.config.Authentication;
 import io.kvorum.engine.config.PasswordHash;
+import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -26,6 +27,7 @@ public final class Passwords {
     private final int cost;
     private final RandomGenerator random;
     private final PasswordQueue queue;
+    private final Metrics metrics;
     private final byte[] digestKey = new byte[32];
 
     /** Compared where there is no user of the name, which must not show by the time that the answer takes. */
@@ -37,10 +39,15 @@ public final class Passwords {
         this.cost = authentication.passwordCost();
         this.random = runtime.secureRandom();
         this.queue = new PasswordQueue(runtime);
+        this.metrics = runtime.metrics();
         random.nextBytes(digestKey);
         // Of no password: the last 31 characters are any.
         this.nobody = ByteString.copyFromUtf8(
                 (cost < 10 ? "$2a$0" : "$2a$") + cost + "$......................0123456789012345678901234567890");
+    }
+
+    Metrics metrics() {
+        return metrics;
     }
 
     /** @param reply gets the hash, or why there is none; on a lane */

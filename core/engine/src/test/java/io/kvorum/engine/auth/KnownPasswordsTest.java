@@ -37,6 +37,10 @@ class KnownPasswordsTest {
         passwords.matchesOnLane(client, "hello", HELLO, reply);
         simulation.settle();
         assertThat(answers).containsExactly(true, true, true);
+        assertThat(runtime.metrics().count("kvorum_cache_hits_total", "cache", "password"))
+                .isEqualTo(2);
+        assertThat(runtime.metrics().count("kvorum_cache_misses_total", "cache", "password"))
+                .isOne();
     }
 
     @Test

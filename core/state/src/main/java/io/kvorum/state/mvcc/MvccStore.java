@@ -8,6 +8,7 @@ import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.state.cache.CacheMeters;
 import io.kvorum.state.mvcc.index.Criteria;
 import io.kvorum.state.mvcc.index.FilteredScan;
 import io.kvorum.state.mvcc.index.FoundRevision;
@@ -89,7 +90,8 @@ public final class MvccStore implements History {
         this.spilled = new SpilledRows(backend);
         this.written = new RowCache(rowCacheBytes / 2);
         this.fetched = new FetchedRows(rowCacheBytes / 2);
-        this.rowReader = new RowReader(backend, written, fetched, pastPairs);
+        this.rowReader =
+                new RowReader(backend, written, fetched, pastPairs, CacheMeters.ofBytes(metrics, "row", rowCacheBytes));
         this.compaction = new Compaction(index);
         this.metrics = new MvccMetrics(metrics, this, compaction);
         this.hasher = new KeyHasher(this, backend, index);

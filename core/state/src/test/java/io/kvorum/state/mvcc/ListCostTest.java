@@ -134,6 +134,25 @@ class ListCostTest {
         assertThat(cold.storage().rowsRead() - before).isEqualTo(2);
     }
 
+    @Test
+    void eachRowCountsOnceAsAHitOrAMissOfTheCache() {
+        StoreFixture cold = withEmptyCache("v");
+        ReadView view = cold.store().view();
+        view.rows(view.select(from(0), 0, false, 1));
+        view.rows(view.select(from(0), 0, false, 30));
+
+        // The quick path gives up at the first row that is not cached.
+        PairSource quick = cold.store().cachedPairs(PAGE);
+        Selection fifty = view.select(from(0), 0, false, 50);
+        assertThat(quick.rows(fifty)).isNull();
+        view.rows(fifty);
+        assertThat(quick.rows(fifty)).hasSize(50);
+
+        assertThat(cold.metrics().value("kvorum_cache_misses_total")).isEqualTo(50);
+        assertThat(cold.metrics().value("kvorum_cache_hits_total")).isEqualTo(1 + 30 + 50);
+        assertThat(cold.metrics().value("kvorum_cache_capacity_bytes")).isEqualTo(8 << 20);
+    }
+
     private static long rowsReadBySecondList(String value) {
         StoreFixture cold = withEmptyCache(value);
         ReadView view = cold.store().view();

@@ -7,6 +7,7 @@ import io.kvorum.spi.Bytes;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.state.cache.CacheMeters;
 import io.kvorum.state.mvcc.index.FoundRevision;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.PairFields;
@@ -41,6 +42,7 @@ public final class RowReader implements PairFields {
     private final RowCache written;
     private final FetchedRows fetched;
     private final PastPairs pastPairs;
+    private final CacheMeters cache;
     private LeaseFilter leases = (key, revision) -> true;
 
     /**
@@ -48,8 +50,11 @@ public final class RowReader implements PairFields {
      *
      * @param written rows of late writes
      * @param fetched rows that readers had to fetch
+     * @param cache counts each row once; an attempt to serve a selection from memory alone counts only if it succeeds
      */
-    public RowReader(StorageBackend backend, RowCache written, FetchedRows fetched, PastPairs pastPairs) {
+    public RowReader(
+            StorageBackend backend, RowCache written, FetchedRows fetched, PastPairs pastPairs, CacheMeters cache) {
+        this.cache = cache;
         this.backend = backend;
         this.written = written;
         this.fetched = fetched;
@@ -73,6 +78,7 @@ public final class RowReader implements PairFields {
                 return null;
             }
         }
+        cache.hits().add(rows.length);
         return List.of(rows);
     }
 
@@ -89,6 +95,7 @@ public final class RowReader implements PairFields {
     /** One row that is unlikely to be read again, and so is not added to the cache; null if it is gone. */
     public ByteString rowOnce(long main, int sub) {
         ByteString row = remembered(main, sub);
+        cache.count(row != null);
         Bytes stored = row == null ? backend.get(EngineRows.KEYS, RevisionBytes.of(main, sub)) : null;
         return stored == null ? row : view(stored);
     }
@@ -110,6 +117,7 @@ public final class RowReader implements PairFields {
     /** One row, or null if it is gone. */
     public ByteString row(long main, int sub) {
         ByteString row = remembered(main, sub);
+        cache.count(row != null);
         if (row == null) {
             Bytes stored = backend.get(EngineRows.KEYS, RevisionBytes.of(main, sub));
             if (stored != null) {
@@ -139,6 +147,7 @@ public final class RowReader implements PairFields {
                 meter.add(rows[i].size());
             }
         }
+        cache.hits().add(rows.length - missingCount);
         if (missingCount == 1) {
             int index = missing[0];
             rows[index] = row(selection.modRevision(index), selection.subRevision(index));
@@ -155,6 +164,7 @@ public final class RowReader implements PairFields {
     }
 
     private void fetch(Selection selection, ByteString[] rows, int[] missing, RowMeter meter) {
+        cache.misses().add(missing.length);
         int[] ordered = inRevisionOrder(selection, missing);
         int start = 0;
         List<Bytes> scattered = new ArrayList<>();
@@ -259,12 +269,14 @@ public final class RowReader implements PairFields {
         ByteString[] rows = new ByteString[selection.size()];
         int[] missing = new int[Math.min(rows.length, STRIPPED_ROWS_MAX)];
         int missingCount = 0;
+        int known = 0;
         FoundRevision found = new FoundRevision();
         for (int i = 0; i < rows.length; i++) {
             rows[i] = knownWithoutValue(selection, i, withLease, pending, found);
             if (rows[i] == null) {
                 missing[missingCount++] = i;
             } else {
+                known++;
                 meter.add(rows[i].size());
             }
             if (missingCount == missing.length || (missingCount > 0 && i == rows.length - 1)) {
@@ -274,6 +286,7 @@ public final class RowReader implements PairFields {
                 missingCount = 0;
             }
         }
+        cache.hits().add(known);
         return List.of(rows);
     }
 
@@ -300,6 +313,7 @@ public final class RowReader implements PairFields {
                 return null;
             }
         }
+        cache.hits().add(rows.length);
         return List.of(rows);
     }
 

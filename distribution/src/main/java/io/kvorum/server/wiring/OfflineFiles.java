@@ -19,15 +19,19 @@ import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.StoppedMember;
 import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.plugin.Part;
+import io.kvorum.server.plugin.PluginRegistry;
+import io.kvorum.server.plugin.Port;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.ServiceLookup;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Opens and creates data directories for offline tools, using the installed plug-ins. */
@@ -37,9 +41,21 @@ public final class OfflineFiles implements MemberFiles {
     /** The suffix of the only environment variables that apply: those for the plug-in directory. */
     private static final String PLUGIN_DIR = "_PLUGIN_DIR";
 
+    private final Optional<Path> pluginDirectory;
+
     /** Called by {@link java.util.ServiceLoader}. */
     public OfflineFiles() {
+        this(Optional.empty());
         LogSetup.apply("error", false, "stderr");
+    }
+
+    private OfflineFiles(Optional<Path> pluginDirectory) {
+        this.pluginDirectory = pluginDirectory;
+    }
+
+    @Override
+    public MemberFiles withPluginDirectory(Path directory) {
+        return new OfflineFiles(Optional.of(directory));
     }
 
     @Override
@@ -55,7 +71,7 @@ public final class OfflineFiles implements MemberFiles {
                 throw new ComponentException("a snapshot restore was interrupted in " + place.directory()
                         + ", so the data is incomplete; restore it again");
             }
-            return new OfflineMember(directory, configuration(partsOf(place, directory.identity())), access);
+            return new OfflineMember(directory, configuration(place, directory.identity()), access);
         } catch (RuntimeException failure) {
             directory.close();
             throw failure;
@@ -76,7 +92,7 @@ public final class OfflineFiles implements MemberFiles {
                 place,
                 () -> StoppedDirectory.openDamaged(place.directory(), Optional.ofNullable(place.log()), unknown));
         try {
-            return new OfflineMember(directory, configuration(partsOf(place, directory.identity())), Access.READ);
+            return new OfflineMember(directory, configuration(place, directory.identity()), Access.READ);
         } catch (RuntimeException failure) {
             directory.close();
             throw failure;
@@ -114,7 +130,8 @@ public final class OfflineFiles implements MemberFiles {
         }
     }
 
-    private static List<String> partsOf(Place place, NodeIdentity identity) {
+    /** The configuration with the plug-ins that wrote a directory. */
+    private Configuration configuration(Place place, NodeIdentity identity) {
         List<String> settings = new ArrayList<>(List.of(
                 "--data-dir=" + place.directory(),
                 "--consensus=" + identity.consensus(),
@@ -122,19 +139,45 @@ public final class OfflineFiles implements MemberFiles {
         if (!identity.wal().equals(NodeIdentity.NO_LOG)) {
             settings.add("--wal=" + identity.wal());
         }
-        return settings;
+        return configuration(settings, folder -> {
+            PluginRegistry plugins = InstalledPlugins.registry(folder);
+            require(plugins, Port.STORAGE, identity.storage(), place);
+            require(plugins, Port.CONSENSUS, identity.consensus(), place);
+            if (!identity.wal().equals(NodeIdentity.NO_LOG)) {
+                require(plugins, Port.WAL, identity.wal(), place);
+            }
+            return plugins;
+        });
+    }
+
+    /** The server's own message would name a flag such as {@code --storage}, which the user has not set. */
+    private static void require(PluginRegistry plugins, Port port, String name, Place place) {
+        try {
+            plugins.choose(port, name);
+        } catch (ComponentException missing) {
+            throw new ComponentException(
+                    place.directory() + " was written with the " + port.words() + " \"" + name
+                            + "\", whose plug-in was not found; set --plugin-dir or KVORUM_PLUGIN_DIR to the directory"
+                            + " from which the server loads it",
+                    missing);
+        }
+    }
+
+    private Configuration configuration(List<String> settings) {
+        return configuration(settings, InstalledPlugins::registry);
     }
 
     /** The configuration of a member without a peer transport. */
-    private static Configuration configuration(List<String> settings) {
+    private Configuration configuration(List<String> settings, Function<Optional<Path>, PluginRegistry> plugins) {
         List<String> all = new ArrayList<>(settings);
         all.add("--peer-transport=none");
         Map<String, String> environment = new TreeMap<>(System.getenv());
-        environment.keySet().removeIf(name -> !name.endsWith(PLUGIN_DIR));
+        pluginDirectory.ifPresent(directory -> all.add("--plugin-dir=" + directory));
+        environment.keySet().removeIf(name -> pluginDirectory.isPresent() || !name.endsWith(PLUGIN_DIR));
         try {
             Request request = new ConfigurationSources(all.toArray(String[]::new), environment, Optional::empty)
                     .with(BuildDefaults.installed().forOfflineTools())
-                    .read(InstalledPlugins::registry);
+                    .read(plugins);
             return ((Request.Start) request).configuration();
         } catch (ConfigurationException wrong) {
             throw new ComponentException(wrong.problems().get(0).message(), wrong);

@@ -97,7 +97,7 @@ final class WrittenMember {
     /** The history of the keys: all changes by their revisions. */
     static Map<Bytes, Bytes> history(Path directory) {
         Map<Bytes, Bytes> history = new TreeMap<>();
-        try (Source source = Sources.open(directory, null, Duration.ofSeconds(1));
+        try (Source source = Sources.open(MemberFiles::ofServer, directory, null, Duration.ofSeconds(1));
                 RowCursor rows =
                         source.state().storage().scan(EngineRows.KEYS, KeyRange.ALL, false, Integer.MAX_VALUE)) {
             while (rows.next()) {

@@ -23,7 +23,7 @@ final class PluginRegistryTest {
         assertThatThrownBy(() -> registry.choose(Port.STORAGE, "gamma"))
                 .isInstanceOf(ComponentException.class)
                 .hasMessage("there is no storage backend named \"gamma\" (--storage); available: alpha, beta;"
-                        + " to add another, install its plug-in in the plugins directory");
+                        + " to add another, install its plug-in in the plugins directory, or set --plugin-dir");
     }
 
     @Test

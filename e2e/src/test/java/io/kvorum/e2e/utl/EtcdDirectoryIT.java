@@ -102,6 +102,11 @@ final class EtcdDirectoryIT {
         MemberFiles server = MemberFiles.ofServer();
         MemberFiles intercepted = new MemberFiles() {
             @Override
+            public MemberFiles withPluginDirectory(Path plugins) {
+                return server.withPluginDirectory(plugins);
+            }
+
+            @Override
             public ServiceLookup services() {
                 return server.services();
             }

@@ -119,7 +119,7 @@ final class ConfigurationTest {
                         "flag needs an argument: --name",
                         "invalid value \"soon\" for flag --heartbeat-interval: must be a whole number",
                         "there is no storage backend named \"nowhere\" (--storage); available: mapdb, memory;"
-                                + " to add another, install its plug-in in the plugins directory");
+                                + " to add another, install its plug-in in the plugins directory, or set --plugin-dir");
     }
 
     @Test

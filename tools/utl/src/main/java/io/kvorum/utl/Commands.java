@@ -27,7 +27,7 @@ public final class Commands {
      */
     public static Command of(String program) {
         return new Command(program, "", "Offline tool for snapshot files and the data directories of stopped members")
-                .withBelow(Work.TIMEOUT, Work.FORMAT)
+                .withBelow(Work.PLUGIN_DIR, Work.TIMEOUT, Work.FORMAT)
                 .has(
                         ArchiveCommand.command(),
                         Completion.command(),

@@ -18,6 +18,9 @@ public final class CommandsOnFilesPage {
                 If a directory is in use, a command waits for `--timeout`, then fails and names the process. `snapshot status`,
                 `hashkv` and `inspect` write nothing.
 
+                A data directory is opened with the plug-ins that wrote it. If they are not in the installation's `plugins/`, pass
+                the server's `--plugin-dir`, or set `KVORUM_PLUGIN_DIR`, which also works for `etcdutl`.
+
                 """, "");
         // Some commands are shared with kvorumctl, and their help texts name that program.
         return page.replaceAll("kvorumctl(?! endpoint)", "kvorumutl");

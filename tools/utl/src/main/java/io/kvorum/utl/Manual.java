@@ -21,6 +21,7 @@ public final class Manual {
 
     private static final List<String> MORE = List.of("""
             environment
+            KVORUM_PLUGIN_DIR: the default of --plugin-dir, which also applies to etcdutl.
             KVORUMUTL_JAVA_OPTS: additional JVM options. JAVA_HOME: the Java installation to use. NO_COLOR: disables colours.
             """, """
             exit status

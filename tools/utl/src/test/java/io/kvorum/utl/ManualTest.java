@@ -21,6 +21,7 @@ final class ManualTest {
                         ".TH KVORUMUTL 1 2026-01-01 \"Kvorum 1.2\" Kvorum\n.SH \"NAME\"\nkvorumutl \\- offline tool for snapshot files")
                 .contains(".SS \"snapshot restore\"\n", ".SS \"salvage\"\n.B kvorumutl salvage\n<directory>\n")
                 .contains("\n.B \\-o, \\-\\-output=STRING\n")
+                .contains("\\-\\-plugin\\-dir=STRING", "KVORUM_PLUGIN_DIR")
                 .endsWith(".SH \"SEE ALSO\"\nkvorumctl(1), kvorum(8)\n");
     }
 }

@@ -6,6 +6,7 @@ import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -19,6 +20,9 @@ public interface MemberFiles {
                 .orElseThrow(() -> new ComponentException(
                         "the server's libraries are missing from this program's lib directory; reinstall Kvorum"));
     }
+
+    /** Returns a copy that loads plug-ins from this directory, whatever the environment and the installation's defaults say. */
+    MemberFiles withPluginDirectory(Path directory);
 
     /** Finds the plug-ins that extend other plug-ins, in the directory from which storage plug-ins are loaded. */
     ServiceLookup services();

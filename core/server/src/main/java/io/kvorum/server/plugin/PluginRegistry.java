@@ -105,7 +105,7 @@ public final class PluginRegistry {
         if (part == null) {
             throw new ComponentException("there is no " + port.words() + " named \"" + name + "\" (--" + port.flag()
                     + "); available: " + known(port) + "; " + fatJarAdvice()
-                    + "to add another, install its plug-in in the plugins directory");
+                    + "to add another, install its plug-in in the plugins directory, or set --plugin-dir");
         }
         return part;
     }

@@ -12,7 +12,6 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
-import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.storage.WriteBatch;
@@ -20,6 +19,7 @@ import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.volume.Volumes;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.utl.command.RestoreDestination;
+import io.kvorum.utl.command.Work;
 import io.kvorum.utl.member.NewHistory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,13 +68,14 @@ final class ArchiveRestore {
         RestorePoint point = RestorePoint.of(archive, members > 1);
         List<String> settings = new ArrayList<>(destination.settings());
         PLUGIN_FLAGS.stream().filter(line::isGiven).forEach(flag -> settings.add("--" + flag + "=" + line.text(flag)));
-        MemberIdentity member = MemberFiles.ofServer().found(settings, new ReplayedState((state, founders) -> {
-            replay(point, state);
-            WriteBatch batch = new WriteBatch();
-            NewHistory.forgetRemovedMembers(state.storage(), batch);
-            NewHistory.begin(state, founders, bump, batch);
-            state.storage().apply(batch);
-        }));
+        MemberIdentity member = Work.memberFiles(line, invocation)
+                .found(settings, new ReplayedState((state, founders) -> {
+                    replay(point, state);
+                    WriteBatch batch = new WriteBatch();
+                    NewHistory.forgetRemovedMembers(state.storage(), batch);
+                    NewHistory.begin(state, founders, bump, batch);
+                    state.storage().apply(batch);
+                }));
         Path receipt = invocation.file(destination.directory()).resolve(RestoreReceipt.FILE);
         Volumes.replace(
                 Volume.local(), receipt, RestoreReceipt.encode(point.timeline().timeline(), archive.location()));
@@ -103,7 +104,7 @@ final class ArchiveRestore {
         }
         RestorePoint point = RestorePoint.of(archive, false);
         Path parent = Objects.requireNonNull(file.getParent());
-        try (Workspace workspace = Workspace.in(parent)) {
+        try (Workspace workspace = Workspace.in(parent, archive)) {
             workspace.run(state -> {
                 replay(point, state);
                 SnapshotExport.write(state, bump, workspace.output(), invocation);

@@ -46,7 +46,7 @@ record OpenArchive(Archive archive, String location, Catalogue catalogue, Comman
                     ObjectStores.isUrl(typed) ? typed : invocation.file(typed).toString();
             ArchiveKey key = line.isGiven(KEY_FILE) ? ArchiveKey.read(invocation.file(line.text(KEY_FILE))) : null;
             // This also limits logging to errors: the debug messages of a store's libraries may contain credentials.
-            MemberFiles server = MemberFiles.ofServer();
+            MemberFiles server = Work.memberFiles(line, invocation);
             try (ObjectStore store = ObjectStores.open(location, server::services)) {
                 Archive archive = new Archive(store, key);
                 Catalogue catalogue = Catalogue.read(archive);

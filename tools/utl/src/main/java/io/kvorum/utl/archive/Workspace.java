@@ -3,20 +3,22 @@ package io.kvorum.utl.archive;
 import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.state.ReplicatedState;
+import io.kvorum.utl.command.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /** A private temporary directory. The replay writes to it instead of to memory, so the state can be as large as a member's. */
-record Workspace(Path directory) implements AutoCloseable {
+record Workspace(Path directory, MemberFiles files) implements AutoCloseable {
     interface Task {
         void run(ReplicatedState state) throws IOException;
     }
 
-    static Workspace in(Path parent) {
+    static Workspace in(Path parent, OpenArchive archive) {
+        MemberFiles files = Work.memberFiles(archive.line(), archive.invocation());
         try {
-            return new Workspace(Files.createTempDirectory(parent, "kvorumutl-"));
+            return new Workspace(Files.createTempDirectory(parent, "kvorumutl-"), files);
         } catch (IOException failure) {
             throw new ComponentException("cannot create a temporary directory in " + parent + ": " + failure, failure);
         }
@@ -27,17 +29,16 @@ record Workspace(Path directory) implements AutoCloseable {
         String parent = archive.line().isGiven("temp-dir")
                 ? archive.line().text("temp-dir")
                 : System.getProperty("java.io.tmpdir");
-        try (Workspace workspace = in(archive.invocation().file(parent))) {
+        try (Workspace workspace = in(archive.invocation().file(parent), archive)) {
             workspace.run(task);
         }
     }
 
     /** Runs a task on an empty state, which is deleted afterwards. */
     void run(Task task) {
-        MemberFiles.ofServer()
-                .rehearse(
-                        List.of("--data-dir=" + directory.resolve("state")),
-                        new ReplayedState((state, founders) -> task.run(state)));
+        files.rehearse(
+                List.of("--data-dir=" + directory.resolve("state")),
+                new ReplayedState((state, founders) -> task.run(state)));
     }
 
     /** A file that is deleted with the workspace, unless it has been moved away. */

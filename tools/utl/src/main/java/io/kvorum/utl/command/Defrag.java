@@ -7,7 +7,6 @@ import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.process.Progress;
 import io.kvorum.cli.text.Sizes;
-import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberFiles.Access;
 import io.kvorum.server.offline.Place;
 import io.kvorum.server.offline.StoppedMember;
@@ -51,8 +50,8 @@ public final class Defrag {
                     "Failed to defragment etcd data[" + name + "] (stat " + name
                             + "/member/snap/db: no such file or directory)");
         }
-        try (StoppedMember member =
-                        MemberFiles.ofServer().open(new Place(directory, null, Work.patience(line)), Access.WRITE);
+        try (StoppedMember member = Work.memberFiles(line, invocation)
+                        .open(new Place(directory, null, Work.patience(line)), Access.WRITE);
                 Progress progress = new Progress(invocation)) {
             StorageBackend storage = member.storage();
             long before = storage.stats().onDisk();

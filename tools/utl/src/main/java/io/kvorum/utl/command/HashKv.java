@@ -41,7 +41,8 @@ public final class HashKv {
         String name = line.words().get(0);
         Printer printer = Work.printer(line, invocation);
         Work.requireFile(name, "stat", invocation);
-        try (Source source = Sources.open(invocation.file(name), null, Work.patience(line))) {
+        try (Source source = Sources.open(
+                () -> Work.memberFiles(line, invocation), invocation.file(name), null, Work.patience(line))) {
             KeyHash hash = source.state().keys().hash(line.number("rev"));
             printer.print(new Facts()
                     .number("hash", "Hash", Integer.toUnsignedLong(hash.hash()))

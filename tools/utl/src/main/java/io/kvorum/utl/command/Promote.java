@@ -61,7 +61,7 @@ public final class Promote implements Action {
         Failure.require(forced || expected > 0, "--revision must be positive");
         NewMember made = NewMember.of(line, invocation);
         Path directory = invocation.file(line.words().get(0));
-        MemberFiles files = MemberFiles.ofServer();
+        MemberFiles files = Work.memberFiles(line, invocation);
         try (StoppedMember standby =
                 files.open(new Place(directory, null, Work.patience(line)), MemberFiles.Access.READ)) {
             ReplicatedState state = stateOf(standby, directory);

@@ -6,7 +6,6 @@ import io.kvorum.cli.Failure;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.help.Versions;
 import io.kvorum.cli.process.Progress;
-import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.MemberIdentity;
 import io.kvorum.server.offline.SnapshotFile;
 import io.kvorum.spi.Bytes;
@@ -33,7 +32,7 @@ final class Restore implements Action {
                 file.verify();
             }
             EtcdImage image = new EtcdImage(file);
-            MemberIdentity member = MemberFiles.ofServer().found(destination.settings(), founders -> {
+            MemberIdentity member = Work.memberFiles(line, invocation).found(destination.settings(), founders -> {
                 RestoredState state = new RestoredState(image, founders, bump, Versions.ETCD);
                 return new CountedRows(state.rows(), image.bytes(), progress);
             });

@@ -62,7 +62,8 @@ public final class Snapshot {
         String name = line.words().get(0);
         Work.requireFile(name, "stat", invocation);
         Printer printer = Work.printer(line, invocation);
-        try (Source source = Sources.open(invocation.file(name), null, Work.patience(line));
+        try (Source source = Sources.open(
+                        () -> Work.memberFiles(line, invocation), invocation.file(name), null, Work.patience(line));
                 Progress progress = new Progress(invocation)) {
             long bytes = source.bytes();
             Content content = new Content();

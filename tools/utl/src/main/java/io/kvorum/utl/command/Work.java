@@ -8,6 +8,7 @@ import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
 import io.kvorum.cli.output.Printer;
 import io.kvorum.server.offline.EndedEarlyException;
+import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.NewerDataException;
 import io.kvorum.spi.storage.StorageException;
@@ -36,6 +37,12 @@ public final class Work implements Action {
                     "simple",
                     "output format: simple or json; for hashkv and snapshot status, also fields or table")
             .letter('w');
+
+    /** As the server's flag. The server's code reads the environment variable. */
+    public static final Flag PLUGIN_DIR = Flag.string(
+                    "plugin-dir",
+                    "directory with plug-in jars, as for the server; by default KVORUM_PLUGIN_DIR, or plugins/ in the installation")
+            .ours();
 
     /** The exit status that shells report after Ctrl-C. */
     private static final int INTERRUPTED = 130;
@@ -81,6 +88,13 @@ public final class Work implements Action {
                 false,
                 invocation.out(),
                 () -> invocation.isExact() ? 0 : invocation.process().columns());
+    }
+
+    /** Opens and creates data directories with the plug-ins that the command line selects. */
+    public static MemberFiles memberFiles(CommandLine line, Invocation invocation) {
+        MemberFiles files = MemberFiles.ofServer();
+        String directory = line.isGiven(PLUGIN_DIR.name()) ? line.text(PLUGIN_DIR.name()) : "";
+        return directory.isEmpty() ? files : files.withPluginDirectory(invocation.file(directory));
     }
 
     /** How long to wait for a directory that is in use; zero to wait indefinitely. */

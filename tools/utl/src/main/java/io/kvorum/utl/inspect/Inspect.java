@@ -65,7 +65,8 @@ public final class Inspect {
         KeyFilter keys = KeyFilter.of(line);
         Path log = line.text("wal-dir").isEmpty() ? null : invocation.file(line.text("wal-dir"));
         Work.requireFile(words.get(0), "stat", invocation);
-        try (Source source = Sources.open(invocation.file(words.get(0)), log, Work.patience(line))) {
+        try (Source source = Sources.open(
+                () -> Work.memberFiles(line, invocation), invocation.file(words.get(0)), log, Work.patience(line))) {
             if (topics.isEmpty()) {
                 new Overview(source, lines).show();
             }

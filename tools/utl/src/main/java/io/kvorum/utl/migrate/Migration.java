@@ -112,7 +112,7 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog) {
 
     /** Migrates Kvorum's data to another storage plug-in, which the settings name. Blocks. */
     public Result toAnotherStorage(List<String> settings, boolean isNewCluster) {
-        try (Source source = Sources.openWithUncommitted(place)) {
+        try (Source source = Sources.openWithUncommitted(files, place)) {
             ReplicatedState state = source.state();
             StoppedMember member = memberOf(source);
             requireLog(source.isLogBehind());
@@ -162,7 +162,7 @@ public record Migration(MemberFiles files, Place place, boolean withoutLog) {
      * @param peerUrls of the member; empty to keep its URLs
      */
     public Result toEtcd(Path target, String name, List<String> peerUrls) throws IOException {
-        try (Source source = Sources.openWithUncommitted(place);
+        try (Source source = Sources.openWithUncommitted(files, place);
                 NewDirectory made = new NewDirectory(Volume.local(), target)) {
             ReplicatedState state = source.state();
             StoppedMember member = memberOf(source);

@@ -6,7 +6,6 @@ import io.kvorum.cli.CommandLine;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Invocation;
-import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.Place;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.utl.command.Work;
@@ -60,7 +59,9 @@ public final class MoveData implements Action {
         Path directory = invocation.file(line.words().get(0));
         Path log = line.text("wal-dir").isEmpty() ? null : invocation.file(line.text("wal-dir"));
         Migration migration = new Migration(
-                MemberFiles.ofServer(), new Place(directory, log, Work.patience(line)), line.isOn("without-log"));
+                Work.memberFiles(line, invocation),
+                new Place(directory, log, Work.patience(line)),
+                line.isOn("without-log"));
         try {
             Migration.Result result;
             if (migration.isFromEtcd()) {

@@ -53,13 +53,13 @@ final class StorageVersion {
                     "cannot create migration plan: version \"3." + (NEWEST + 1) + ".0\" is not supported");
         }
         Place place = new Place(directory, null, Work.patience(line));
-        if (new Migration(MemberFiles.ofServer(), place).isFromEtcd()) {
+        if (new Migration(Work.memberFiles(line, invocation), place).isFromEtcd()) {
             throw new ComponentException(
                     name + " is a data directory of etcd; use etcd's own etcdutl to change its storage version."
                             + " 'kvorumutl migrate " + name + " --output=DIRECTORY' converts it for Kvorum");
         }
         // Opening the directory verifies that it is readable and not in use.
-        try (StoppedMember member = MemberFiles.ofServer().open(place, MemberFiles.Access.READ)) {
+        try (StoppedMember member = Work.memberFiles(line, invocation).open(place, MemberFiles.Access.READ)) {
             invocation
                     .error()
                     .line("storage version up-to-date: member "

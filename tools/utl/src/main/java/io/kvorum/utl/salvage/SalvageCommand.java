@@ -7,7 +7,6 @@ import io.kvorum.cli.Failure;
 import io.kvorum.cli.Flag;
 import io.kvorum.cli.Flag.Kind;
 import io.kvorum.cli.Invocation;
-import io.kvorum.server.offline.MemberFiles;
 import io.kvorum.server.offline.Place;
 import io.kvorum.utl.command.Work;
 import io.kvorum.utl.member.FileFailure;
@@ -69,7 +68,7 @@ public final class SalvageCommand {
                 ? line.list("snapshot").stream().map(invocation::file).toList()
                 : List.of();
         Salvage salvage = new Salvage(
-                MemberFiles.ofServer(),
+                Work.memberFiles(line, invocation),
                 new Place(directory, log, Work.patience(line)),
                 snapshots,
                 line.isOn("without-users"),

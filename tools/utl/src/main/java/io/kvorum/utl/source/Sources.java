@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Detects whether a path is a snapshot file or a data directory, and opens it. */
@@ -25,32 +26,33 @@ public final class Sources {
      * Opens a snapshot file, or a data directory of Kvorum or etcd. For both products, the path {@code member/snap/db} selects its data
      * directory, because scripts for etcd pass that path.
      *
+     * @param files called only for a data directory, so that a snapshot file needs none of the server's code
      * @param log the write-ahead log directory if it is outside the data directory; otherwise null
      * @param lockTimeout the timeout for locking the directory, as in {@link Place}
      * @throws ComponentException with a message for the user if the path is none of these
      */
-    public static Source open(Path path, @Nullable Path log, Duration lockTimeout) {
-        return open(path, log, lockTimeout, false);
+    public static Source open(Supplier<MemberFiles> files, Path path, @Nullable Path log, Duration lockTimeout) {
+        return open(files, path, log, lockTimeout, false);
     }
 
     /**
      * Like {@code open}, but also applies the log entries that the member has not recorded as committed. Some may have been acknowledged,
      * so a cluster that is created from this member's data needs them.
      */
-    public static Source openWithUncommitted(Place place) {
-        return open(place.directory(), place.log(), place.patience(), true);
+    public static Source openWithUncommitted(MemberFiles files, Place place) {
+        return open(() -> files, place.directory(), place.log(), place.patience(), true);
     }
 
-    private static Source open(Path path, @Nullable Path log, Duration lockTimeout, boolean withUncommitted) {
+    private static Source open(
+            Supplier<MemberFiles> files, Path path, @Nullable Path log, Duration lockTimeout, boolean withUncommitted) {
         Path directory = directoryOf(path);
         if (isMember(directory)) {
             return new MemberSource(
-                    MemberFiles.ofServer().open(new Place(directory, log, lockTimeout), Access.READ), withUncommitted);
+                    files.get().open(new Place(directory, log, lockTimeout), Access.READ), withUncommitted);
         }
         if (Files.isDirectory(path) && !isDatabase(path.resolve(DATABASE))) {
             // Let the server's code report what is wrong with the directory.
-            return new MemberSource(
-                    MemberFiles.ofServer().open(new Place(path, log, lockTimeout), Access.READ), withUncommitted);
+            return new MemberSource(files.get().open(new Place(path, log, lockTimeout), Access.READ), withUncommitted);
         }
         try {
             return new FileSource(SnapshotFile.open(Files.isDirectory(path) ? path.resolve(DATABASE) : path));

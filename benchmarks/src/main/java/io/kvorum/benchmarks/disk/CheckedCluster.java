@@ -69,6 +69,11 @@ final class CheckedCluster implements AutoCloseable {
         return Objects.requireNonNull(clients.get(member));
     }
 
+    /** One for each running member. */
+    List<LedgerClient> clients() {
+        return running.stream().map(this::clientOf).toList();
+    }
+
     List<Long> pids() {
         return server.pids();
     }

@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.disk;
 
+import io.grpc.StatusRuntimeException;
 import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
 import io.kvorum.benchmarks.check.Subject;
@@ -88,10 +89,20 @@ public final class FullDiskCheck implements Check {
     private static String exhaustStorage(CheckedCluster cluster, ScratchDisk disk)
             throws Violation, InterruptedException {
         disk.occupy(disk.freeBytes() - LOW_BYTES);
+        String error = "";
+        // Each member samples the free space by itself.
+        for (LedgerClient client : cluster.clients()) {
+            error = awaitRejection(cluster, client);
+        }
+        return error;
+    }
+
+    private static String awaitRejection(CheckedCluster cluster, LedgerClient client)
+            throws Violation, InterruptedException {
         AtomicInteger alarms = new AtomicInteger();
         try (RequestLoop writes = new RequestLoop(1, () -> {
-            alarms.set(cluster.client.spaceAlarms().size());
-            cluster.client.write();
+            alarms.set(client.spaceAlarms().size());
+            client.write();
         })) {
             // In a cluster, each member rejects writes without an alarm, which would stop the others too.
             int expected = cluster.pids().size() == 1 ? 1 : 0;
@@ -111,8 +122,18 @@ public final class FullDiskCheck implements Check {
         }
     }
 
+    /** A member admits deletions on a full disk, so this one reaches the plug-ins. It may fail, because the log may have no room for it. */
+    private static void delete(CheckedCluster cluster) {
+        try {
+            cluster.client.delete();
+        } catch (StatusRuntimeException failure) {
+            // The ledger allows both outcomes, and the next step notices if a member has exited.
+        }
+    }
+
     private static void fillAndResume(CheckedCluster cluster, ScratchDisk disk) throws Violation, InterruptedException {
         disk.fill();
+        delete(cluster);
         try (RequestLoop writes = new RequestLoop(4, cluster.client::write)) {
             cluster.await("writes without free space", writes, () -> writes.successes() + writes.failures() >= 8);
         }

@@ -54,6 +54,20 @@ final class Ledger {
         return write;
     }
 
+    /** The deletion of an existing key. Requires an acknowledged put whose key has not been written since. */
+    synchronized Write nextDeletion() {
+        String key = acknowledged.values().stream()
+                .filter(last -> !last.write().value().isEmpty()
+                        && !pending.containsKey(last.write().key()))
+                .min(Comparator.comparingLong(Acknowledged::revision))
+                .orElseThrow()
+                .write()
+                .key();
+        Write write = new Write(key, ByteString.EMPTY);
+        pending.put(key, write);
+        return write;
+    }
+
     synchronized void acknowledge(Write write, long revision) {
         pending.remove(write.key());
         acknowledged.put(write.key(), new Acknowledged(write, revision));

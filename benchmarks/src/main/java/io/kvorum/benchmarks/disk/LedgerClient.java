@@ -32,7 +32,11 @@ final class LedgerClient implements AutoCloseable {
 
     /** Returns the revision. */
     long write() {
-        return send(TxnRequest.newBuilder());
+        return send(ledger.next(), TxnRequest.newBuilder());
+    }
+
+    void delete() {
+        send(ledger.nextDeletion(), TxnRequest.newBuilder());
     }
 
     /** Pads the write with a branch that is never executed. That fills log segments quickly while the storage stays small. */
@@ -44,11 +48,10 @@ final class LedgerClient implements AutoCloseable {
                 .getRequestPutBuilder()
                 .setKey(ByteString.copyFromUtf8("padding"))
                 .setValue(ByteString.copyFrom(padding));
-        send(request);
+        send(ledger.next(), request);
     }
 
-    private long send(TxnRequest.Builder request) {
-        Ledger.Write write = ledger.next();
+    private long send(Ledger.Write write, TxnRequest.Builder request) {
         ByteString key = ByteString.copyFromUtf8(write.key());
         if (write.value().isEmpty()) {
             request.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(key);

@@ -11,6 +11,7 @@ import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
 import io.kvorum.api.etcdserverpb.DefragmentRequest;
 import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.docs.sqlite.SqlitePlugin;
 import io.kvorum.server.process.ChosenParts;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
@@ -22,6 +23,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.JDBC;
 
 /** A member keeps serving when it runs out of files, of disk space, or of a reader for its log. */
 final class ExhaustionIT {
@@ -239,6 +242,49 @@ final class ExhaustionIT {
             server.kill();
             try (GrpcClient again = new GrpcClient(server.start().endpoint())) {
                 assertThat(count(again)).isEqualTo(2_500);
+            }
+        }
+    }
+
+    /** Unlike MapDB and RocksDB, the SQLite example has no write buffer, so its first batch on a full disk waits. */
+    @Test
+    void deletionsAndReadsContinueWhileApplyWaitsForSpace() throws Exception {
+        Path plugin = Files.createDirectories(directory.resolve("plugins/sqlite"));
+        PluginJar.write(plugin.resolve("sqlite.jar"), SqlitePlugin.class, "(?!.*Test).*\\.class");
+        Files.copy(
+                Path.of(JDBC.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI()),
+                plugin.resolve("sqlite-jdbc.jar"));
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 100);
+                ServerProcess server = start(
+                                "sqlite",
+                                "--plugin-dir=" + plugin.getParent(),
+                                "--data-dir=" + disk.root().resolve("data"),
+                                "--wal-dir=" + directory.resolve("wal"))
+                        .start();
+                GrpcClient client = new GrpcClient(server.endpoint())) {
+            write(client, 1_000, 100);
+            disk.fill();
+            Await.until(server::log, () -> Http.metric(server.endpoint(), "kvorum_storage_lacks_space") == 1);
+
+            long revision = client.kv()
+                    .deleteRange(Requests.delete("even/", "even0").build())
+                    .getHeader()
+                    .getRevision();
+            Future<?> flushed = compact(client, revision);
+            assertThat(count(client)).isEqualTo(500);
+            assertThat(Http.metric(server.endpoint(), "kvorum_storage_queued_bytes"))
+                    .isPositive();
+            assertThat(flushed).isNotDone();
+
+            disk.makeRoom();
+            flushed.get();
+            server.kill();
+            try (GrpcClient again = new GrpcClient(server.start().endpoint())) {
+                assertThat(count(again)).isEqualTo(500);
             }
         }
     }

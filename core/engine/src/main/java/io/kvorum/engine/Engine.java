@@ -54,6 +54,7 @@ import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
 import io.kvorum.state.deferred.DeferringStorage;
+import io.kvorum.state.deferred.WriteBehindStorage;
 import io.kvorum.state.part.ReplicatedPart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -214,6 +215,15 @@ public final class Engine {
      */
     public void allowApplyingAhead(DeferringStorage storage) {
         applier.allowApplyingAhead(storage);
+    }
+
+    /**
+     * Keeps the apply lane running while the storage waits for disk space. At most once, before {@link #start}.
+     *
+     * @param storage the constructor's storage, or one that it decorates
+     */
+    public void allowWritingBehind(WriteBehindStorage storage) {
+        applier.allowWritingBehind(storage);
     }
 
     /**

@@ -34,6 +34,7 @@ import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.volume.Volumes;
 import io.kvorum.state.deferred.DeferringStorage;
+import io.kvorum.state.deferred.WriteBehindStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,15 @@ final class MemberModule extends AbstractModule {
 
     @Provides
     @Singleton
-    FlushTrackingStorage flushTrackingStorage(DataDirectory directory, NodeRuntime runtime) {
+    FlushTrackingStorage flushTrackingStorage(WriteBehindStorage behind) {
+        FlushTrackingStorage storage = new FlushTrackingStorage(behind);
+        resources.opened("storage " + configuration.parts().storage().name(), storage::closeIfUnassigned);
+        return storage;
+    }
+
+    @Provides
+    @Singleton
+    WriteBehindStorage writeBehindStorage(DataDirectory directory, NodeRuntime runtime) {
         Part part = configuration.parts().storage();
         StorageFactory factory = (StorageFactory) part.factory();
         Path files = directory.of("storage");
@@ -91,10 +100,14 @@ final class MemberModule extends AbstractModule {
                 files,
                 Engine.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
-        FlushTrackingStorage storage =
-                new FlushTrackingStorage(part.call(() -> factory.create(configuration.of(part), context)));
-        resources.opened("storage " + part.name(), storage::closeIfUnassigned);
-        return storage;
+        StorageBackend plugin = part.call(() -> factory.create(configuration.of(part), context));
+        return new WriteBehindStorage(new TimedStorage(plugin, runtime), runtime, appliedAheadBytes() / 4);
+    }
+
+    private long appliedAheadBytes() {
+        return Math.min(
+                APPLIED_AHEAD_BYTES_MAX,
+                PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES)) / 32);
     }
 
     @Provides
@@ -119,6 +132,7 @@ final class MemberModule extends AbstractModule {
             ConsensusParts consensus,
             NodeIdentity identity,
             StorageBackend storage,
+            WriteBehindStorage behind,
             PeerTransport peers,
             OwnHistory history,
             DataDirectory directory) {
@@ -126,11 +140,7 @@ final class MemberModule extends AbstractModule {
         Optional<Checkpointing> checkpointing = interval > 0 && storage.limits().durable()
                 ? Optional.of(new Checkpointing(directory.checkpoint(), directory.receivedCheckpoint(), interval))
                 : Optional.empty();
-        DeferringStorage deferring = new DeferringStorage(
-                new TimedStorage(storage, runtime),
-                Math.min(
-                        APPLIED_AHEAD_BYTES_MAX,
-                        PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES)) / 32));
+        DeferringStorage deferring = new DeferringStorage(storage, appliedAheadBytes());
         Engine engine = new Engine(
                 EngineSettings.of(configuration, identity),
                 runtime,
@@ -140,6 +150,7 @@ final class MemberModule extends AbstractModule {
                 List.of(),
                 checkpointing);
         engine.allowApplyingAhead(deferring);
+        engine.allowWritingBehind(behind);
         Consumer<Membership> listeners = new DroppedMembers(
                         identity.memberId(), id -> runtime.removeMetrics(id.toString()))
                 .andThen(history::onMembership);

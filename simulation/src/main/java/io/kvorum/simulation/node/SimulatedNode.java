@@ -41,6 +41,7 @@ import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
 import io.kvorum.state.deferred.DeferringStorage;
+import io.kvorum.state.deferred.WriteBehindStorage;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.tck.FixedPeerContext;
@@ -415,10 +416,10 @@ public final class SimulatedNode {
 
     private void startParts(Bootstrap bootstrap) {
         StorageFactory storageFactory = parts.storage().apply(disk);
-        DeferringStorage deferring = new DeferringStorage(
-                new TimedStorage(
-                        storageFactory.create(Config.defaults(storageFactory.configKeys()), storageContext()), runtime),
-                APPLIED_AHEAD_BYTES);
+        StorageBackend plugin = storageFactory.create(Config.defaults(storageFactory.configKeys()), storageContext());
+        WriteBehindStorage behind =
+                new WriteBehindStorage(new TimedStorage(plugin, runtime), runtime, APPLIED_AHEAD_BYTES);
+        DeferringStorage deferring = new DeferringStorage(behind, APPLIED_AHEAD_BYTES);
         storage = watch.watch(id, deferring);
         WalFactory walFactory = parts.wal().apply(disk);
         WalOpener wal = watch.watch(
@@ -441,6 +442,7 @@ public final class SimulatedNode {
                 List.of(),
                 Optional.of(new Checkpointing(checkpoint, CheckpointFiles.inMemory(), CHECKPOINT_BYTES)));
         engine.allowApplyingAhead(deferring);
+        engine.allowWritingBehind(behind);
         engine.onMembership(history::onMembership);
         consensus = watch.watch(
                 id,

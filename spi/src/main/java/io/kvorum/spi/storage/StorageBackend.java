@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * An open store of rows.
  *
- * <p>Made and opened by {@link StorageFactory#create}. The <i>writer</i> is one lane; {@code apply}, {@code flush},
- * {@code snapshot}, {@link LoadedRows#install} and {@code close} are its calls. Readers come from any thread at any time.
+ * <p>Made and opened by {@link StorageFactory#create}. The <i>writer</i> makes one call at a time, not always from the same thread;
+ * {@code apply}, {@code flush}, {@code snapshot}, {@link LoadedRows#install} and {@code close} are its calls. Readers come from any thread at any time.
  *
  * <p>Every method throws {@link StorageException} when the instance has become unusable (STO-9), and
  * {@link StorageCorruptionException} when it meets damage (STO-8).

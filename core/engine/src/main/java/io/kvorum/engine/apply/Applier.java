@@ -33,6 +33,7 @@ import io.kvorum.state.EntryObserver;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.deferred.DeferringStorage;
+import io.kvorum.state.deferred.WriteBehindStorage;
 import io.kvorum.state.mvcc.key.RevisionChanges;
 import io.kvorum.state.part.Handler;
 import io.kvorum.state.part.Outcome;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -74,6 +76,8 @@ public final class Applier implements ReplicatedStateMachine {
 
     /** Null if entries must be durable in the log before they are applied. */
     private volatile DeferringStorage deferred;
+
+    private BooleanSupplier storageIsBackedUp = () -> false;
 
     private BiConsumer<CommittedEntry, List<RevisionChanges>> entryListener = (entry, changes) -> {};
 
@@ -109,7 +113,7 @@ public final class Applier implements ReplicatedStateMachine {
                 state.keys(),
                 readLanes,
                 durability,
-                () -> deferred != null && deferred.isFull(),
+                () -> (deferred != null && deferred.isFull()) || storageIsBackedUp.getAsBoolean(),
                 () -> components);
         this.hashes = new EntryHashes(lane, state, readLanes);
         this.slowLane = runtime.lane("snapshot", 16, LaneKind.BACKGROUND);
@@ -147,6 +151,12 @@ public final class Applier implements ReplicatedStateMachine {
                         "kvorum_applied_ahead_bytes",
                         "Memory of the rows that are applied, but wait for a sync of this member's write-ahead log.",
                         storage::bytes);
+    }
+
+    /** See {@link io.kvorum.engine.Engine#allowWritingBehind}. */
+    public void allowWritingBehind(WriteBehindStorage storage) {
+        storage.queueWhile(space::lacksDiskSpace);
+        storageIsBackedUp = storage::isBackedUp;
     }
 
     /** The flushes of the storage. */

@@ -31,7 +31,7 @@ final class CompactionRunner {
     private final MvccStore store;
     private final ReadLanes readLanes;
     private final Durability durability;
-    private final BooleanSupplier waitsForLog;
+    private final BooleanSupplier mustPause;
     private final Supplier<Component> components;
     private final List<Pending<?, ?>> waiters = new ArrayList<>();
     private final WriteBatch batch = new WriteBatch();
@@ -52,7 +52,7 @@ final class CompactionRunner {
             MvccStore store,
             ReadLanes readLanes,
             Durability durability,
-            BooleanSupplier waitsForLog,
+            BooleanSupplier mustPause,
             Supplier<Component> components) {
         this.config = config;
         this.runtime = runtime;
@@ -61,7 +61,7 @@ final class CompactionRunner {
         this.store = store;
         this.readLanes = readLanes;
         this.durability = durability;
-        this.waitsForLog = waitsForLog;
+        this.mustPause = mustPause;
         this.components = components;
         this.meters = new CompactionMeters(runtime);
     }
@@ -89,7 +89,7 @@ final class CompactionRunner {
 
     /** Each compaction is hashed before anything of it is removed, also one that comes while an older one is under way. */
     private void step() {
-        if (waitsForLog.getAsBoolean()) {
+        if (mustPause.getAsBoolean()) {
             runtime.schedule(lane, config.timing().heartbeatInterval(), this::step);
             return;
         }

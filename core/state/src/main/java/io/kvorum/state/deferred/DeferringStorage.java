@@ -5,10 +5,8 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.RowCursor;
-import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.spi.storage.StorageDecorator;
 import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
@@ -31,10 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The backend's threading rules apply. Only the writer may call {@link #beginEntries} and {@link #onLogDurable}.
  */
-public final class DeferringStorage extends StorageDecorator {
-    /** Estimated heap of a withheld row, besides its key and value. */
-    private static final int ROW_BYTES = 160;
-
+public final class DeferringStorage extends OverlaidStorage {
     private final long bytesMax;
     private final ArrayDeque<Deferred> queue = new ArrayDeque<>();
     private volatile Overlay overlay = Overlay.EMPTY;
@@ -46,15 +41,16 @@ public final class DeferringStorage extends StorageDecorator {
     /** A batch that needs the log up to {@code index}, and the tasks that wait for it. */
     private static final class Deferred {
         private final long index;
-        private final WriteBatch batch = new WriteBatch();
+        private final WriteBatch batch;
         private final List<Runnable> waiting = new ArrayList<>(0);
 
-        Deferred(long index) {
+        Deferred(long index, WriteBatch batch) {
             this.index = index;
+            this.batch = batch;
         }
 
         long bytes() {
-            return batch.bytes() + (long) ROW_BYTES * batch.size();
+            return Overlay.heapBytes(batch);
         }
     }
 
@@ -104,14 +100,7 @@ public final class DeferringStorage extends StorageDecorator {
             passedIndex = appliedIndex;
             return;
         }
-        Deferred deferred = new Deferred(appliedIndex);
-        for (int i = 0; i < batch.size(); i++) {
-            if (batch.value(i) == null) {
-                deferred.batch.delete(batch.keyspace(i), batch.key(i));
-            } else {
-                deferred.batch.put(batch.keyspace(i), batch.key(i), batch.value(i));
-            }
-        }
+        Deferred deferred = new Deferred(appliedIndex, Overlay.copyOf(batch));
         queue.add(deferred);
         bytes.addAndGet(deferred.bytes());
         overlay = overlay.with(deferred.batch);
@@ -132,34 +121,8 @@ public final class DeferringStorage extends StorageDecorator {
     }
 
     @Override
-    public @Nullable Bytes get(Keyspace keyspace, Bytes key) {
-        Overlay.Row row = overlay.find(keyspace, key);
-        return row == null ? backend.get(keyspace, key) : row.value();
-    }
-
-    @Override
-    public void getAll(Keyspace keyspace, List<Bytes> keys, RowVisitor visitor) {
-        Overlay rows = overlay;
-        int first = 0;
-        for (int i = 0; !rows.isEmpty() && i < keys.size(); i++) {
-            Overlay.Row row = rows.find(keyspace, keys.get(i));
-            if (row != null) {
-                if (first < i) {
-                    backend.getAll(keyspace, keys.subList(first, i), visitor);
-                }
-                first = i + 1;
-                if (row.value() != null) {
-                    visitor.row(keys.get(i), row.value());
-                }
-            }
-        }
-        backend.getAll(keyspace, first == 0 ? keys : keys.subList(first, keys.size()), visitor);
-    }
-
-    @Override
-    public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
-        return overlay.scan(
-                keyspace, range, descending, limit, rows -> backend.scan(keyspace, range, descending, rows));
+    Overlay overlay() {
+        return overlay;
     }
 
     @Override
@@ -184,18 +147,7 @@ public final class DeferringStorage extends StorageDecorator {
     }
 
     private LoadedRows guarded(LoadedRows loaded) {
-        return new LoadedRows() {
-            @Override
-            public void install() {
-                requireNothingWithheld();
-                loaded.install();
-            }
-
-            @Override
-            public void close() {
-                loaded.close();
-            }
-        };
+        return beforeInstall(this::requireNothingWithheld, loaded);
     }
 
     @Override

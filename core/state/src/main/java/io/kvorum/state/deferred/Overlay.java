@@ -16,6 +16,9 @@ import org.pcollections.TreePMap;
 final class Overlay {
     static final Overlay EMPTY = new Overlay(HashTreePMap.empty());
 
+    /** Estimated heap of a row, besides its key and value. */
+    private static final int ROW_BYTES = 160;
+
     private final PMap<Keyspace, TreePMap<Bytes, Row>> keyspaces;
 
     /**
@@ -26,6 +29,24 @@ final class Overlay {
 
     private Overlay(PMap<Keyspace, TreePMap<Bytes, Row>> keyspaces) {
         this.keyspaces = keyspaces;
+    }
+
+    /** Estimated heap of a batch that is part of an overlay. */
+    static long heapBytes(WriteBatch batch) {
+        return batch.bytes() + (long) ROW_BYTES * batch.size();
+    }
+
+    /** A batch that can be kept, whereas the writer reuses its own. */
+    static WriteBatch copyOf(WriteBatch batch) {
+        WriteBatch copy = new WriteBatch();
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.value(i) == null) {
+                copy.delete(batch.keyspace(i), batch.key(i));
+            } else {
+                copy.put(batch.keyspace(i), batch.key(i), batch.value(i));
+            }
+        }
+        return copy;
     }
 
     boolean isEmpty() {
@@ -49,7 +70,8 @@ final class Overlay {
             TreePMap<Bytes, Row> rows = changed.getOrDefault(batch.keyspace(i), TreePMap.empty());
             Row row = rows.get(batch.key(i));
             if (row != null && row.batch() == batch) {
-                changed = changed.plus(batch.keyspace(i), rows.minus(batch.key(i)));
+                rows = rows.minus(batch.key(i));
+                changed = rows.isEmpty() ? changed.minus(batch.keyspace(i)) : changed.plus(batch.keyspace(i), rows);
             }
         }
         return new Overlay(changed);

@@ -1,4 +1,4 @@
-/** Keeps the rows of entries that were applied ahead of the log in memory, until the log has those entries. */
+/** Keeps rows in memory that the backend cannot take yet: until the log has their entries, or until the disk has space for them. */
 @NullMarked
 package io.kvorum.state.deferred;
 

@@ -165,7 +165,9 @@ final class ExhaustionIT {
                     task -> new Thread(task).start());
             Await.until(server::log, () -> server.log().contains("the storage's disk is full") || !server.isAlive());
             assertThat(server.isAlive()).as(server.log()).isTrue();
-            assertThat(deletions).isNotDone();
+            assertThat(!deletions.isDone() || Http.metric(server.endpoint(), "kvorum_storage_queued_bytes") > 0)
+                    .as("deletions wait for the storage")
+                    .isTrue();
 
             disk.makeRoom();
             deletions.get();

@@ -34,6 +34,21 @@
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-archive</artifactId>
     </dependency>
+    <!-- To convert backups and archives to recordings -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-server</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>jul-to-slf4j</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.kvorum</groupId>
       <artifactId>kvorum-state</artifactId>

@@ -22,7 +22,7 @@ public final class BaselineReport {
         this.baseline = comparison.servers().get(0);
     }
 
-    String table() {
+    public String table() {
         return table(this::difference).markdown(" --- ");
     }
 

@@ -36,6 +36,7 @@ public enum Figure {
     LOG_DISK("log on disk MiB", 0),
     WRITTEN("bytes written per byte", 2),
     FAILURES("failures", 0),
+    OTHER_RESULTS("calls that ended differently", 0),
     STOLEN("stolen %", 0),
     OTHERS("others %", 0);
 
@@ -57,7 +58,7 @@ public enum Figure {
 
     /** Whether one server's figure divided by another's says something of them. */
     boolean isComparable() {
-        return this != FAILURES && this != STOLEN && this != OTHERS;
+        return this != FAILURES && this != OTHER_RESULTS && this != STOLEN && this != OTHERS;
     }
 
     boolean higherIsBetter() {

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /** Opens storage backends by name, as a server finds them. */
-final class StorageParts {
+public final class StorageParts {
     private StorageParts() {}
 
     private record Context(NodeRuntime runtime, Path directory, List<Keyspace> keyspaces, long valueBytesRequired)
             implements StorageContext {}
 
-    static StorageBackend open(String name, InlineRuntime runtime, List<Keyspace> keyspaces) {
+    public static StorageBackend open(String name, NodeRuntime runtime, List<Keyspace> keyspaces) {
         for (KvorumPlugin plugin : ServiceLoader.load(KvorumPlugin.class)) {
             for (StorageFactory factory : plugin.storageFactories()) {
                 if (factory.name().equals(name)) {

@@ -7,12 +7,15 @@ import io.kvorum.benchmarks.compare.CatchUpRun;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.benchmarks.server.ServerOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -20,6 +23,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The command line of {@code benchmarks/kubernetes}. Exits with 1 if a run or a check fails; a missed target is not a failure. */
 @Command(
@@ -33,8 +37,23 @@ final class KubernetesBenchmark implements Callable<Integer> {
     @Mixin
     private Scenario scenario = new Scenario();
 
+    @Parameters(paramLabel = "NAME=SETTINGS", description = ServerOptions.CONFIGURATIONS)
+    private Map<String, String> configurations = new LinkedHashMap<>();
+
     @Mixin
     private ServerOptions servers = new ServerOptions();
+
+    @Option(
+            names = "--catch-up",
+            arity = "0..1",
+            fallbackValue = "1024",
+            paramLabel = "MIB",
+            description = "Also starts three members, and measures a follower that missed this many MiB of pods"
+                    + " (without a value: ${FALLBACK-VALUE}).")
+    private int catchUpMebibytes;
+
+    @Option(names = "--no-restart", description = "Does not measure restarts.")
+    private boolean noRestart;
 
     @Mixin
     private RunningClusterOptions endpoints = new RunningClusterOptions();
@@ -91,12 +110,12 @@ final class KubernetesBenchmark implements Callable<Integer> {
             RunResult result = new RunResult("cluster");
             attempt(results, result, () -> measureRunningCluster(result));
         }
-        for (ServerCommand command : servers.commands(1)) {
+        for (ServerCommand command : servers.commands(configurations, 1)) {
             RunResult result = new RunResult(command.name());
             attempt(results, result, () -> measure(command, result));
         }
-        if (servers.catchUpMebibytes > 0) {
-            List<ServerCommand> clusters = servers.commands(3);
+        if (catchUpMebibytes > 0) {
+            List<ServerCommand> clusters = servers.commands(configurations, 3);
             for (int i = 0; i < clusters.size(); i++) {
                 ServerCommand command = clusters.get(i);
                 RunResult result = results.get(i);
@@ -111,10 +130,11 @@ final class KubernetesBenchmark implements Callable<Integer> {
     private void validate() {
         scenario.validate();
         endpoints.connection.validate();
-        if (endpoints.connection.urls().isEmpty() == servers.commands(1).isEmpty()) {
+        if (endpoints.connection.urls().isEmpty()
+                == servers.commands(configurations, 1).isEmpty()) {
             throw new IllegalArgumentException("use either --endpoints, or --kvorum, --etcd and --server");
         }
-        if (servers.catchUpMebibytes > 0 && !endpoints.connection.urls().isEmpty()) {
+        if (catchUpMebibytes > 0 && !endpoints.connection.urls().isEmpty()) {
             throw new IllegalArgumentException("--catch-up kills a member, so it cannot be used with --endpoints");
         }
     }
@@ -159,7 +179,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
             LoadRun run = new LoadRun(scenario, server, result, progress);
             run.run();
             result.put(Metric.LONGEST_PAUSE, server.longestPause());
-            if (!servers.noRestart) {
+            if (!noRestart) {
                 progress.println(command.name() + ": restarting");
                 result.put(Metric.RESTART_AFTER_KILL, server.restart(true, run.pods(), scenario.pods()));
                 result.put(Metric.RESTART, server.restart(false, run.pods(), scenario.pods()));
@@ -172,7 +192,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
         try (MeasuredServer cluster = command.start()) {
             Workload fill = Workload.podFill(scenario.podBytes);
             CatchUpRun.Result catchUp = new CatchUpRun(
-                            servers.catchUpMebibytes, fill, scenario.podBytes, SECONDS_BEFORE_CATCH_UP, progress)
+                            catchUpMebibytes, fill, scenario.podBytes, SECONDS_BEFORE_CATCH_UP, progress)
                     .run(cluster);
             result.put(Metric.CLUSTER_LOAD, catchUp.fill().rate());
             result.put(Metric.CATCH_UP, catchUp.during().seconds());

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.performance;
 
-import io.kvorum.archive.format.ArchiveException;
 import io.kvorum.benchmarks.check.Check;
 import io.kvorum.benchmarks.check.Section;
 import io.kvorum.benchmarks.check.Subject;
@@ -14,8 +13,11 @@ import io.kvorum.benchmarks.profile.Findings;
 import io.kvorum.benchmarks.profile.ProfileTables;
 import io.kvorum.benchmarks.profile.Profiles;
 import io.kvorum.benchmarks.profile.TimeChart;
+import io.kvorum.benchmarks.replay.Pace;
+import io.kvorum.benchmarks.replay.RecordingIndex;
+import io.kvorum.benchmarks.replay.RecordingTrial;
 import io.kvorum.benchmarks.server.ServerCommand;
-import io.kvorum.spi.ComponentException;
+import io.kvorum.benchmarks.source.Recordings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -42,7 +44,7 @@ public final class PerformanceCheck implements Check {
     /** The Kubernetes workload's values are large, so it does not need the default size of YCSB. */
     private static final int DEFAULT_NODES = 200;
 
-    /** A replay may take as long as YCSB's six workloads together. */
+    /** The replay of an archive may take as long as YCSB's six workloads together. */
     private static final int REPLAY_PERIODS = 6;
 
     @Option(names = "--rounds", description = "Rounds of measurements. Default: ${DEFAULT-VALUE}.")
@@ -60,9 +62,18 @@ public final class PerformanceCheck implements Check {
     private @Nullable Integer keys;
 
     @Option(
+            names = "--replay",
+            paramLabel = "WORKLOAD",
+            description = "Also replays this recording, backup or archive, as fast as possible.")
+    private @Nullable String workload;
+
+    @Option(names = "--replay-copies", description = "Copies of that workload at once. Default: ${DEFAULT-VALUE}.")
+    private int copies = 1;
+
+    @Option(
             names = "--replay-archive",
             paramLabel = "DIRECTORY",
-            description = "Also measures the writes in this archive.")
+            description = "Like --replay, but stops after six times --seconds.")
     private @Nullable String archive;
 
     @Option(names = "--replay-archive-key-file", paramLabel = "FILE", description = "The key of an encrypted archive.")
@@ -87,14 +98,21 @@ public final class PerformanceCheck implements Check {
         Check.require(records() >= 1 && records() <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
         trials.add(ycsb());
         trials.add(new KubernetesTrial(keys == null ? DEFAULT_NODES : Math.max(1, keys / 100), seconds));
-        if (archive != null) {
-            try {
-                trials.add(new ReplayTrial(ArchivedWrites.read(archive, archiveKeyFile), REPLAY_PERIODS * seconds));
-            } catch (IOException unreadable) {
-                throw new IllegalArgumentException("--replay-archive: " + ArchiveException.describe(unreadable));
-            } catch (ComponentException unusable) {
-                throw new IllegalArgumentException("--replay-archive: " + unusable.getMessage());
-            }
+        Check.require(workload == null || archive == null, "give either --replay or --replay-archive, not both");
+        if (workload != null) {
+            trials.add(replay("--replay", workload, Double.POSITIVE_INFINITY));
+        } else if (archive != null) {
+            trials.add(replay("--replay-archive", archive, REPLAY_PERIODS * seconds));
+        }
+    }
+
+    /** The recording stays open until the report exits. */
+    private Trial replay(String option, String location, double secondsMax) {
+        Pace pace = new Pace(Double.POSITIVE_INFINITY, copies, secondsMax);
+        try {
+            return new RecordingTrial(new RecordingIndex(Recordings.open(location, archiveKeyFile)), pace);
+        } catch (IOException unusable) {
+            throw new IllegalArgumentException(option + ": " + unusable.getMessage(), unusable);
         }
     }
 
@@ -173,6 +191,8 @@ public final class PerformanceCheck implements Check {
 
     private Section.Failure failure(Subject subject, String situation, RuntimeException failure) {
         String options = (keys == null ? "" : "--store-keys=" + keys + " ") + "--seconds=" + seconds
+                + (workload == null ? "" : " --replay=" + workload)
+                + (copies == 1 ? "" : " --replay-copies=" + copies)
                 + (archive == null ? "" : " --replay-archive=" + archive)
                 + (archiveKeyFile == null ? "" : " --replay-archive-key-file=" + archiveKeyFile);
         return new Section.Failure(

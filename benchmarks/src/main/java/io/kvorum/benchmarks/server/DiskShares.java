@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The disk space of a Kvorum server's plug-ins, for all members together.
+ * The disk space of a Kvorum server's plug-ins, or of etcd's database and log, for all members together.
  *
  * @param logBytes of the write-ahead log, and of a log that the consensus plug-in keeps itself
  */
@@ -16,8 +16,10 @@ public record DiskShares(long storageBytes, long logBytes) {
         long storage = 0;
         long log = 0;
         for (MeasuredMember member : server.members()) {
-            Path files = lastFlag(member.command(), "--data-dir=").orElseThrow().resolve("member");
-            storage += bytes(files.resolve("storage"));
+            Path files = lastFlag(member.command(), "--data-dir=")
+                    .orElse(server.directory())
+                    .resolve("member");
+            storage += bytes(files.resolve("storage"), files.resolve("snap"));
             log += bytes(
                     lastFlag(member.command(), "--wal-dir=").orElse(files.resolve("wal")), files.resolve("consensus"));
         }

@@ -3,6 +3,7 @@ package io.kvorum.benchmarks.workload;
 import io.grpc.StatusRuntimeException;
 import io.kvorum.benchmarks.load.LibraryLogs;
 import io.kvorum.benchmarks.recorder.RecordCommand;
+import io.kvorum.benchmarks.replay.ReplayCommand;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -14,7 +15,7 @@ import picocli.CommandLine.ScopeType;
         name = "workload",
         description =
                 "Records the traffic of an etcd or Kvorum, checks another server against it, and replays it as load.",
-        subcommands = {RecordCommand.class},
+        subcommands = {RecordCommand.class, ReplayCommand.class},
         scope = ScopeType.INHERIT,
         exitCodeOnInvalidInput = WorkloadCommand.FAILED,
         exitCodeOnExecutionException = WorkloadCommand.FAILED)

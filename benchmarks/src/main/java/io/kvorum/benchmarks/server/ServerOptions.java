@@ -1,6 +1,5 @@
-package io.kvorum.benchmarks.kubernetes;
+package io.kvorum.benchmarks.server;
 
-import io.kvorum.benchmarks.server.ServerCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The command-line options for the servers that the tool starts. */
-final class ServerOptions {
-    @Parameters(
-            paramLabel = "NAME=SETTINGS",
-            description = "Configurations of Kvorum, such as mapdb= rocksdb=--storage=rocksdb (default: kvorum=).")
-    private Map<String, String> configurations = new LinkedHashMap<>();
+public final class ServerOptions {
+    /** The help for the positional parameters, which each command declares at its own index. */
+    public static final String CONFIGURATIONS =
+            "Configurations of Kvorum, such as mapdb= rocksdb=--storage=rocksdb (default: kvorum=).";
+
+    public static final String ETCD = "etcd";
 
     @Option(names = "--kvorum", paramLabel = "COMMAND", description = "Kvorum's launcher.")
     private @Nullable String kvorum;
@@ -29,28 +28,20 @@ final class ServerOptions {
             description = "Any other server, with the placeholders of benchmarks/compare; repeatable.")
     private Map<String, String> others = new LinkedHashMap<>();
 
-    @Option(
-            names = "--catch-up",
-            arity = "0..1",
-            fallbackValue = "1024",
-            paramLabel = "MIB",
-            description = "Also starts three members, and measures a follower that missed this many MiB of pods"
-                    + " (without a value: ${FALLBACK-VALUE}).")
-    int catchUpMebibytes;
-
-    @Option(names = "--no-restart", description = "Does not measure restarts.")
-    boolean noRestart;
-
     @Option(names = "--directory", description = "Where the servers keep their data (default: ${DEFAULT-VALUE}).")
     private Path directory = Path.of(System.getProperty("java.io.tmpdir"), "kvorum-compare");
 
-    /** @throws IllegalArgumentException if a name is not usable */
-    List<ServerCommand> commands(int members) {
+    /**
+     * Returns etcd, Kvorum's configurations and the other servers, in this order.
+     *
+     * @throws IllegalArgumentException if a name is not usable
+     */
+    public List<ServerCommand> commands(Map<String, String> configurations, int members) {
         List<ServerCommand> commands = new ArrayList<>();
         if (etcd != null) {
             // Before 3.6, etcd's default keeps ten times as many log entries, and a follower would need no snapshot.
             String flags = "--snapshot-count=10000 --log-level=error";
-            commands.add(command(Report.BASELINE, members, ServerCommand.memberWords(words(etcd), flags)));
+            commands.add(command(ETCD, members, ServerCommand.memberWords(words(etcd), flags)));
         }
         if (kvorum != null) {
             List<String> launcher = words(kvorum);

@@ -1,0 +1,19 @@
+package io.kvorum.benchmarks.replay;
+
+import io.kvorum.benchmarks.check.Check;
+
+/**
+ * How much load a replay makes of a recording.
+ *
+ * @param speed a multiple of the recorded pace; infinity for as fast as the target allows
+ * @param secondsMax the replay stops after this time; infinity for the whole recording
+ */
+public record Pace(double speed, int copies, double secondsMax) {
+    private static final int COPIES_MAX = 1_000;
+
+    public Pace {
+        Check.require(speed > 0, "--speed must be a positive number, or max");
+        Check.require(copies >= 1 && copies <= COPIES_MAX, "the number of copies must be between 1 and " + COPIES_MAX);
+        Check.require(secondsMax > 0, "--seconds must be positive");
+    }
+}

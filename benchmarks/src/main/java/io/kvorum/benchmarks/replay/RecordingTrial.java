@@ -1,0 +1,92 @@
+package io.kvorum.benchmarks.replay;
+
+import io.kvorum.api.etcdserverpb.AuthDisableRequest;
+import io.kvorum.benchmarks.compare.Figure;
+import io.kvorum.benchmarks.compare.Trial;
+import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.load.Measurement;
+import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.recording.Methods;
+import io.kvorum.benchmarks.server.DiskShares;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.benchmarks.usage.ProcessUsage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Replays a recording on a new server, and then measures the server's restart times and footprint. */
+public record RecordingTrial(RecordingIndex recording, Pace pace) implements Trial {
+    @Override
+    public String name() {
+        return "replay";
+    }
+
+    /** @throws IllegalStateException if a call fails or a member exits */
+    @Override
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+        try (MeasuredServer server = command.create()) {
+            // The usual readiness probe writes a key.
+            server.launch();
+            server.members().forEach(server::awaitRead);
+            Map<Figure, Double> after = new EnumMap<>(Figure.class);
+            List<Result> results = new ArrayList<>(server.supervise(() -> replay(server, after, progress)));
+            after.put(Figure.RECOVERY, server.secondsToRestart(true));
+            after.put(Figure.RESTART, server.secondsToRestart(false));
+            // Only after a shutdown has every storage written all its rows.
+            after.put(Figure.DISK, Figure.mebibytes(server.diskBytes()));
+            after.putAll(Figure.of(DiskShares.of(server)));
+            results.add(new Result("replay: server", after));
+            return results;
+        }
+    }
+
+    private List<Result> replay(MeasuredServer server, Map<Figure, Double> after, PrintWriter progress)
+            throws IOException, InterruptedException {
+        try (Endpoint target = new Endpoint(server.connect(recording.connections(pace.copies())));
+                Replayer replayer = new Replayer(recording, target, pace, server.pids())) {
+            ServerCounters before = ServerCounters.read(server);
+            long writtenBefore = writtenToDisk(server);
+            Tally tally = replayer.run();
+            long written = writtenToDisk(server) - writtenBefore;
+            Measurement total = tally.total();
+            Profile profile = new Profile(
+                    total.operations(),
+                    total.seconds(),
+                    ServerCounters.read(server).since(before));
+            progress.print(tally.text());
+            progress.format(
+                            Locale.ROOT,
+                            "The server used %.1f s of CPU time%s%n%n",
+                            total.usage().cpuSeconds(),
+                            ProcessUsage.HAS_PROC ? String.format(Locale.ROOT, ", and wrote %,d bytes", written) : "")
+                    .flush();
+            if (tally.failed > 0) {
+                throw new IllegalStateException(tally.failed + " calls failed, the first with " + tally.firstFailure);
+            }
+            if (target.authEnabled()) {
+                // The probe that times a restart does not log in.
+                target.admin(Methods.AUTH + "AuthDisable", AuthDisableRequest.getDefaultInstance());
+            }
+            after.put(Figure.RESIDENT, total.residentMebibytes());
+            if (ProcessUsage.HAS_PROC && tally.changedBytes > 0) {
+                after.put(Figure.WRITTEN, (double) written / tally.changedBytes);
+            }
+            Map<Figure, Double> figures = Figure.of(total, Figure.P50, Figure.P99);
+            figures.put(Figure.OTHER_RESULTS, (double) (tally.differentGuards + tally.different));
+            return total.operations() == 0 ? List.of() : List.of(new Result("replay", figures, Optional.of(profile)));
+        }
+    }
+
+    private static long writtenToDisk(MeasuredServer server) {
+        return ProcessUsage.HAS_PROC
+                ? server.pids().stream().mapToLong(ProcessUsage::writtenBytes).sum()
+                : 0;
+    }
+}

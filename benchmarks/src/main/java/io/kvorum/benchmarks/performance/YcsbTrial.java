@@ -1,22 +1,32 @@
 package io.kvorum.benchmarks.performance;
 
 import io.kvorum.benchmarks.compare.Figure;
+import io.kvorum.benchmarks.compare.Trial;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.Profiles;
+import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.server.DiskShares;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.benchmarks.usage.ProcessUsage;
+import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
-/** Loads the records, runs YCSB's core workloads on them, deletes some, and compacts the history. */
-final class YcsbTrial extends PooledTrial {
+/** Loads the records, runs YCSB's core workloads on them, deletes some, compacts the history, and restarts the server. */
+final class YcsbTrial implements Trial {
     /** Several times the member's default row cache, which would otherwise serve nearly all reads. */
     static final int DEFAULT_RECORDS = 120_000;
 
     /** The other records are loaded in transactions, which is several times faster. */
     private static final int SINGLE_INSERTS_MAX = 20_000;
 
+    private static final int CONNECTIONS = 6;
     private static final int RECORDS_PER_TRANSACTION = 100;
     private static final double WARM_UP_SHARE = 0.25;
     private static final int READS_AFTER_COMPACTION = 1_000;
@@ -26,7 +36,6 @@ final class YcsbTrial extends PooledTrial {
 
     /** @param seconds the duration of each workload */
     YcsbTrial(int records, double seconds) {
-        super("YCSB");
         this.records = records;
         this.seconds = seconds;
     }
@@ -37,6 +46,31 @@ final class YcsbTrial extends PooledTrial {
     }
 
     @Override
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+        try (MeasuredServer server = command.start()) {
+            List<Result> results = new ArrayList<>();
+            Map<Figure, Double> after = new EnumMap<>(Figure.class);
+            try (ClientPool clients =
+                    new ClientPool(server.connect(CONNECTIONS), server.pids(), () -> ServerCounters.read(server))) {
+                long before = server.writtenBytes();
+                results.addAll(server.supervise(() -> run(clients)));
+                if (ProcessUsage.HAS_PROC) {
+                    after.put(Figure.WRITTEN, (double) (server.writtenBytes() - before) / clients.writtenBytes());
+                }
+            }
+            long resident = server.pids().stream()
+                    .mapToLong(ProcessUsage::residentBytes)
+                    .sum();
+            after.put(Figure.RESIDENT, Figure.mebibytes(resident));
+            after.put(Figure.DISK, Figure.mebibytes(server.diskBytes()));
+            after.putAll(Figure.of(DiskShares.of(server)));
+            after.put(Figure.RECOVERY, server.secondsToRestart(true));
+            after.put(Figure.RESTART, server.secondsToRestart(false));
+            results.add(new Result("YCSB: server", after));
+            return results;
+        }
+    }
+
     List<Result> run(ClientPool clients) throws InterruptedException {
         YcsbRecords table = new YcsbRecords(clients, records);
         List<Result> results = new ArrayList<>(load(clients, table));
@@ -71,6 +105,19 @@ final class YcsbTrial extends PooledTrial {
 
     private static Result compact(ClientPool clients, YcsbRecords table) throws InterruptedException {
         return perRow("YCSB compaction", table.obsoleteRows(), clients.run(n -> n == 0, n -> clients.compact()));
+    }
+
+    private static Result result(String part, ClientPool.Run run) {
+        return new Result(
+                "YCSB" + part,
+                Figure.of(run.measured(), Figure.RATE, Figure.P50, Figure.P99),
+                Optional.of(run.profile()));
+    }
+
+    /** Lets operations start for this long from now. At least one starts, so that there is always a measurement. */
+    private static LongPredicate during(double seconds) {
+        long end = System.nanoTime() + (long) (seconds * 1e9);
+        return number -> number == 0 || System.nanoTime() < end;
     }
 
     /** Counts each row as an operation, instead of each request. */

@@ -1,4 +1,4 @@
-/** The performance check of the plug-in report, with the YCSB workloads and the replay of an archive. */
+/** The performance check of the plug-in report, with the YCSB workloads. */
 @NullMarked
 package io.kvorum.benchmarks.performance;
 

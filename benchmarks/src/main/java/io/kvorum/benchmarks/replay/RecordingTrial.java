@@ -52,9 +52,9 @@ public record RecordingTrial(RecordingIndex recording, Pace pace) implements Tri
         try (Endpoint target = new Endpoint(server.connect(recording.connections(pace.copies())));
                 Replayer replayer = new Replayer(recording, target, pace, server.pids())) {
             ServerCounters before = ServerCounters.read(server);
-            long writtenBefore = writtenToDisk(server);
+            long writtenBefore = server.writtenBytes();
             Tally tally = replayer.run();
-            long written = writtenToDisk(server) - writtenBefore;
+            long written = server.writtenBytes() - writtenBefore;
             Measurement total = tally.total();
             Profile profile = new Profile(
                     total.operations(),
@@ -82,11 +82,5 @@ public record RecordingTrial(RecordingIndex recording, Pace pace) implements Tri
             figures.put(Figure.OTHER_RESULTS, (double) (tally.differentGuards + tally.different));
             return total.operations() == 0 ? List.of() : List.of(new Result("replay", figures, Optional.of(profile)));
         }
-    }
-
-    private static long writtenToDisk(MeasuredServer server) {
-        return ProcessUsage.HAS_PROC
-                ? server.pids().stream().mapToLong(ProcessUsage::writtenBytes).sum()
-                : 0;
     }
 }

@@ -8,6 +8,7 @@ import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.LoadUser;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -154,6 +155,13 @@ public final class MeasuredServer implements AutoCloseable {
     /** What the files of all members take on the disk. */
     public long diskBytes() {
         return DiskUsage.bytes(directory);
+    }
+
+    /** The bytes that the running members have written to disk; 0 if the system does not report them. */
+    public long writtenBytes() {
+        return ProcessUsage.HAS_PROC
+                ? pids().stream().mapToLong(ProcessUsage::writtenBytes).sum()
+                : 0;
     }
 
     /** Kills or stops the first member and starts it again. Returns the time from the signal to its first linearizable read. */

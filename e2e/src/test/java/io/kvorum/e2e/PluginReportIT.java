@@ -116,6 +116,51 @@ final class PluginReportIT {
         assertThat(output).contains("| mine vs. default |", "| put1 | failures | 0 | 0 |");
     }
 
+    @Test
+    void aBackupOfEtcdIsReplayedOnEtcdAndOnKvorum() throws Exception {
+        Path etcd = Programs.referenceEtcd();
+        Path backup = directory.resolve("backup.db");
+        try (RealEtcd original = RealEtcd.start(etcd, Files.createDirectory(directory.resolve("original")))) {
+            etcdctl(original, "put", "key", "compacted");
+            etcdctl(original, "compact", "2");
+            etcdctl(original, "put", "key", "replayed");
+            etcdctl(original, "del", "key");
+            etcdctl(original, "snapshot", "save", backup.toString());
+        }
+
+        String output = BenchmarkTool.run(
+                directory,
+                "workload.WorkloadCommand",
+                "replay",
+                backup.toString(),
+                "--copies=3",
+                "--etcd=" + etcd,
+                "--kvorum=" + PackagedServer.HOME.resolve("bin/kvorum"),
+                "--directory=" + directory);
+
+        assertThat(output)
+                .containsSubsequence(
+                        "etcd, round 1",
+                        "| Txn | 6 |",
+                        "kvorum, round 1",
+                        "| Txn | 6 |",
+                        "| kvorum vs. etcd |",
+                        "| calls that ended differently | 0 | 0 |",
+                        "storage on disk");
+    }
+
+    private static void etcdctl(RealEtcd server, String... arguments) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(
+                Programs.require("etcdctl").toString(),
+                "--endpoints=" + server.endpoint(),
+                "--dial-timeout=60s",
+                "--command-timeout=60s");
+        builder.command().addAll(List.of(arguments));
+        Process process = builder.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
     private String report(String... arguments) throws IOException, InterruptedException {
         return report(0, arguments);
     }

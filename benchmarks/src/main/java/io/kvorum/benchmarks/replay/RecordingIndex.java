@@ -34,6 +34,7 @@ public final class RecordingIndex implements Closeable {
             Code.UNAVAILABLE,
             Code.UNAUTHENTICATED,
             Code.RESOURCE_EXHAUSTED,
+            Code.INTERNAL,
             Code.UNIMPLEMENTED);
 
     private record OpenCall(String method, CallKind kind, long revisionBefore) {}

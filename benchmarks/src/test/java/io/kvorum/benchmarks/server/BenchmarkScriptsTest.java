@@ -23,7 +23,8 @@ final class BenchmarkScriptsTest {
 
     @BeforeEach
     void createCheckout() throws IOException {
-        for (String script : List.of("build-if-needed", "link-plugins", "kubernetes", "parts", "replicas", "report")) {
+        for (String script :
+                List.of("build-if-needed", "link-plugins", "kubernetes", "parts", "replicas", "report", "workload")) {
             executable("benchmarks/" + script, Files.readString(Path.of(script)));
         }
         Files.createDirectories(checkout.resolve("benchmarks/target/classes/META-INF"));
@@ -41,6 +42,7 @@ final class BenchmarkScriptsTest {
     @ParameterizedTest
     @CsvSource({
         "kubernetes mapdb= rocksdb=--storage=rocksdb, storage-rocksdb",
+        "workload replay backup.db rocksdb=--storage=rocksdb, storage-rocksdb",
         "parts ratis=--consensus=ratis, consensus-ratis",
         "parts journal=--consensus=journal, consensus-journal",
         "replicas 127.0.0.1:5432 database user, consensus-journal"

@@ -2,7 +2,6 @@ package io.kvorum.engine;
 
 import io.kvorum.api.answer.Header;
 import io.kvorum.api.etcdserverpb.LeaseCheckpointRequest;
-import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.v2pb.KeyExpiryRequest;
 import io.kvorum.engine.admission.HeapCheck;
 import io.kvorum.engine.admission.Proposals;
@@ -15,6 +14,8 @@ import io.kvorum.engine.cluster.TimeoutReasons;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.divergence.FingerprintSampler;
 import io.kvorum.engine.lease.CheckpointProposer;
+import io.kvorum.engine.lease.ExpiryProposer;
+import io.kvorum.engine.lease.ExpiryRate;
 import io.kvorum.engine.lease.LeaseClock;
 import io.kvorum.engine.lease.TimedLease;
 import io.kvorum.engine.progress.ProgressMonitor;
@@ -83,7 +84,8 @@ final class Core {
                 runtime,
                 config.timing().electionTimeout(),
                 config.timing().requestTimeout(),
-                this::proposeExpiry,
+                new ExpiryRate(config.upkeep().leaseExpiryRate()),
+                new Expiries(),
                 config.upkeep().leaseCheckpoints() ? this::proposeCheckpoints : CheckpointProposer.NONE);
         this.leases = new LeaseTable<>(runtime.metrics(), leaseClock);
         this.tokens = new TokenTable(config.authentication().tokens(), runtime.clock());
@@ -148,11 +150,16 @@ final class Core {
                 timeout);
     }
 
-    private void proposeExpiry(long lease, long term) {
-        proposals.proposeInternal(
-                Operations.LEASE_REVOKE,
-                LeaseRevokeRequest.newBuilder().setID(lease).build(),
-                term);
+    private final class Expiries implements ExpiryProposer {
+        @Override
+        public boolean propose(long lease, long term, Runnable onFailure) {
+            return proposals.proposeExpiry(lease, term, onFailure);
+        }
+
+        @Override
+        public boolean hasHeadroom() {
+            return progress.hasHeadroom();
+        }
     }
 
     void proposeKeyExpiry(long time, long term) {

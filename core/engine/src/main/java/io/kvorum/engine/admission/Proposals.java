@@ -314,10 +314,30 @@ public final class Proposals implements Component {
      * @param decidedTerm the term in which this node decided it as the leader, or 0 (CON-10)
      */
     public <Q extends MessageLite> void proposeInternal(Operation<Q, ?> operation, Q request, long decidedTerm) {
-        if (stopped || readOnly.isPresent()) {
-            return;
+        proposeInternal(operation, request, decidedTerm, () -> {});
+    }
+
+    /**
+     * Proposes the revocation of an expired lease, like {@link #proposeInternal}.
+     *
+     * @param onFailure runs on any thread if the command will certainly not commit
+     * @return false if the revocation has to wait, because an older member could not apply it
+     */
+    public boolean proposeExpiry(long lease, long decidedTerm, Runnable onFailure) {
+        if (!deletions.mayExpire(lease)) {
+            return false;
         }
-        if (request instanceof LeaseRevokeRequest expiry && !deletions.mayExpire(expiry.getID())) {
+        proposeInternal(
+                Operations.LEASE_REVOKE,
+                LeaseRevokeRequest.newBuilder().setID(lease).build(),
+                decidedTerm,
+                onFailure);
+        return true;
+    }
+
+    private <Q extends MessageLite> void proposeInternal(
+            Operation<Q, ?> operation, Q request, long decidedTerm, Runnable onFailure) {
+        if (stopped || readOnly.isPresent()) {
             return;
         }
         Bytes command = Command.encode(
@@ -328,7 +348,10 @@ public final class Proposals implements Component {
                 runtime.clock().wallMilliseconds(),
                 decidedTerm,
                 request);
-        consensus.propose(command, ProposalKind.INTERNAL, failure -> failed.increment());
+        consensus.propose(command, ProposalKind.INTERNAL, failure -> {
+            failed.increment();
+            onFailure.run();
+        });
     }
 
     /**

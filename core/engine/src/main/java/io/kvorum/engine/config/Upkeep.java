@@ -10,13 +10,25 @@ import java.time.Duration;
  * @param hashInterval between two comparisons of the whole history; zero for none
  * @param compactionHashInterval between two comparisons of what compactions have hashed; zero for none
  * @param leaseCheckpoints whether a new leader knows how much time long leases have left (R137)
+ * @param leaseExpiryRate leases that may expire per second; zero for as many as the cluster can commit (R132, R133)
  */
 public record Upkeep(
         Duration downgradeCheckInterval,
         boolean hashesAtStart,
         Duration hashInterval,
         Duration compactionHashInterval,
-        boolean leaseCheckpoints) {
+        boolean leaseCheckpoints,
+        int leaseExpiryRate) {
     /** As without any setting. */
     public static final Upkeep DEFAULT = new Upkeep(Duration.ofSeconds(5), false, Duration.ZERO, Duration.ZERO, false);
+
+    /** The same without a fixed rate of lease expiry. */
+    public Upkeep(
+            Duration downgradeCheckInterval,
+            boolean hashesAtStart,
+            Duration hashInterval,
+            Duration compactionHashInterval,
+            boolean leaseCheckpoints) {
+        this(downgradeCheckInterval, hashesAtStart, hashInterval, compactionHashInterval, leaseCheckpoints, 0);
+    }
 }

@@ -1,14 +1,18 @@
 package io.kvorum.engine.lease;
 
-/** Brings the end of a lease into the log. */
-@FunctionalInterface
+/** Brings the end of a lease into the log. Lease lane; no method blocks. */
 public interface ExpiryProposer {
     /**
-     * Proposes to revoke an expired lease. Lease lane; must not block. Nothing is reported back: the lease is gone once
-     * the command was applied, and is proposed again after the request timeout if it is not (R133).
+     * Proposes to revoke an expired lease. The lease is gone once the command was applied, and is proposed again after the
+     * request timeout if it is not (R133).
      *
      * @param lease its id
      * @param term in which this member decided it as the leader; applied only in that term (CON-10)
+     * @param onFailure runs on any thread if consensus rejects the proposal
+     * @return false if the revocation must be postponed, and was not proposed
      */
-    void propose(long lease, long term);
+    boolean propose(long lease, long term, Runnable onFailure);
+
+    /** Whether the members keep up with the log and have disk space, so that leases may expire faster than in etcd. */
+    boolean hasHeadroom();
 }

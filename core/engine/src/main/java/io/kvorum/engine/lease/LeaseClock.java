@@ -1,6 +1,8 @@
 package io.kvorum.engine.lease;
 
 import io.kvorum.engine.component.Component;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.Metrics;
@@ -10,6 +12,7 @@ import io.kvorum.state.lease.LeaseObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,7 +37,9 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
         NOT_LEADING
     }
 
+    private final Clock clock;
     private final LeaseTime time;
+    private final ElectionGrace grace;
     private final Lane lane;
     private final Signal news;
     private final LeaseDeadlines deadlines;
@@ -66,13 +71,23 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
             NodeRuntime runtime,
             Duration electionTimeout,
             Duration requestTimeout,
+            ExpiryRate rate,
             ExpiryProposer proposer,
             CheckpointProposer checkpoints) {
-        this.time = new LeaseTime(runtime.clock());
+        this.clock = runtime.clock();
+        this.time = new LeaseTime(clock);
+        this.grace = new ElectionGrace(clock.nanoseconds());
         this.lane = runtime.lane("lease", LANE_CAPACITY, LaneKind.UPKEEP);
         this.news = lane.signal(this::work);
         this.deadlines = new LeaseDeadlines(
-                runtime, lane, time, electionTimeout, requestTimeout, proposer, new LeaseCheckpoints(checkpoints));
+                runtime,
+                lane,
+                time,
+                electionTimeout,
+                rate,
+                grace,
+                new Revocations(runtime, lane, time, requestTimeout, rate, proposer),
+                new LeaseCheckpoints(checkpoints));
         this.renewed = runtime.metrics()
                 .counter(
                         "etcd_debugging_lease_renewed_total", "Lease renewals that this member handled as the leader.");
@@ -81,6 +96,11 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
     /** From now on, time in which the authority permits no renewals does not count against leases. */
     public void useAuthority(LeaseAuthority authority) {
         time.useAuthority(authority);
+    }
+
+    @Override
+    public void onLeaderChanged(Optional<MemberId> leader) {
+        grace.onLeaderKnown(leader.isPresent(), clock.nanoseconds());
     }
 
     @Override
@@ -137,11 +157,19 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
     Renewal renew(TimedLease record) {
         while (term != 0) {
             long now = now();
+            boolean inGrace = record.spreadDeadline() != TimedLease.NONE;
             long deadline = record.deadline();
-            if (deadline == TimedLease.CLAIMED || deadline != TimedLease.NONE && deadline <= now || record.revoked()) {
+            boolean late = deadline != TimedLease.NONE && deadline <= now;
+            if (deadline == TimedLease.CLAIMED || late && !inGrace || record.revoked()) {
                 return Renewal.EXPIRED;
             }
             if (record.moveDeadline(deadline, saturatedSum(now, nanoseconds(record.lifetimeSeconds())))) {
+                if (inGrace) {
+                    record.endGrace();
+                }
+                if (late) {
+                    grace.onLateRenewal();
+                }
                 renewed.increment();
                 return Renewal.DONE;
             }
@@ -183,13 +211,14 @@ public final class LeaseClock implements LeaseObserver<TimedLease>, Component {
             }
             lanesTerm = wanted;
         }
-        deadlines.proposeExpired();
         releaseWaiters();
+        deadlines.proposeExpired();
     }
 
     private void releaseWaiters() {
         for (EndWaiter waiter = arrivingWaiters.poll(); waiter != null; waiter = arrivingWaiters.poll()) {
             waiters.add(waiter);
+            deadlines.expedite(waiter.record);
         }
         if (waiters.isEmpty()) {
             return;

@@ -3,8 +3,8 @@ package io.kvorum.engine.lease;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.runtime.Signal;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,17 +20,8 @@ final class LeaseDeadlines {
     /** Between two looks for expired leases (R133). */
     static final Duration SCAN_INTERVAL = Duration.ofMillis(500);
 
-    /** Leases that one look ends at most (R133). */
-    static final int EXPIRED_PER_SCAN_MAX = 500;
-
-    /** Revocations under way at once (R133). */
-    static final int IN_FLIGHT_MAX = 16;
-
-    /** From so many leases on a new leader spreads the deadlines (R132). */
-    static final int SPREAD_FROM = 1_000;
-
-    /** Leases that may end within one second after a change of leader (R132). */
-    static final int SPREAD_PER_SECOND = 750;
+    /** A scan yields after this many leases, because the lane may share its thread with consensus. */
+    private static final int SLICE_LEASES = 2_048;
 
     private static final int CLEANED_FROM = 1_024;
 
@@ -41,8 +32,10 @@ final class LeaseDeadlines {
     private final Lane lane;
     private final LeaseTime leaseTime;
     private final long electionTimeout;
-    private final long requestTimeout;
-    private final ExpiryProposer proposer;
+    private final ExpiryRate rate;
+    private final ElectionGrace grace;
+    private final Revocations revocations;
+    private final Signal nextSlice;
     private final LeaseCheckpoints checkpoints;
     private final Metrics.Counter expiredLeases;
 
@@ -50,26 +43,28 @@ final class LeaseDeadlines {
     private final List<TimedLease> leases = new ArrayList<>();
 
     private final PriorityQueue<TimedLease> heap = new PriorityQueue<>(SOONEST_FIRST);
-    private final ArrayDeque<TimedLease> expired = new ArrayDeque<>();
-    private final List<Revocation> inFlight = new ArrayList<>(IN_FLIGHT_MAX);
     private long term;
     private long endedSinceCleaning;
     private boolean scanScheduled;
+    private long scanTime;
 
     LeaseDeadlines(
             NodeRuntime runtime,
             Lane lane,
             LeaseTime leaseTime,
             Duration electionTimeout,
-            Duration requestTimeout,
-            ExpiryProposer proposer,
+            ExpiryRate rate,
+            ElectionGrace grace,
+            Revocations revocations,
             LeaseCheckpoints checkpoints) {
         this.runtime = runtime;
         this.lane = lane;
         this.leaseTime = leaseTime;
         this.electionTimeout = electionTimeout.toNanos();
-        this.requestTimeout = requestTimeout.toNanos();
-        this.proposer = proposer;
+        this.rate = rate;
+        this.grace = grace;
+        this.revocations = revocations;
+        this.nextSlice = lane.signal(this::scanSlice);
         this.checkpoints = checkpoints;
         this.expiredLeases = runtime.metrics()
                 .counter(
@@ -100,14 +95,17 @@ final class LeaseDeadlines {
         leaseTime.restart();
         List<TimedLease> living = new ArrayList<>(leases.size());
         long time = leaseTime.now();
+        grace.begin(runtime.clock().nanoseconds(), time);
+        revocations.reset(leadingTerm);
         for (TimedLease record : leases) {
             if (!record.revoked()) {
                 record.await(fullDeadline(record, time));
                 living.add(record);
             }
         }
-        living.sort(SOONEST_FIRST);
-        if (living.size() >= SPREAD_FROM) {
+        // Not by ID too: most leases share a few TTLs, so this sort takes nearly linear time.
+        living.sort(Comparator.comparingLong(TimedLease::checkAt));
+        if (living.size() >= rate.spreadFrom()) {
             spread(living);
         }
         heap.clear();
@@ -119,13 +117,18 @@ final class LeaseDeadlines {
         scheduleScan();
     }
 
-    /** Each lease ends at least a second after the one that is 750 places before it. */
-    private static void spread(List<TimedLease> soonestFirst) {
-        for (int i = SPREAD_PER_SECOND; i < soonestFirst.size(); i++) {
+    /** Each lease's spread deadline is at least a second after that of the lease 750 places before it, at etcd's rate (R132). */
+    private void spread(List<TimedLease> soonestFirst) {
+        long[] earliest = new long[rate.spreadPerSecond()];
+        for (int i = 0; i < soonestFirst.size(); i++) {
             TimedLease record = soonestFirst.get(i);
-            long earliest = LeaseClock.saturatedSum(
-                    soonestFirst.get(i - SPREAD_PER_SECOND).checkAt(), LeaseClock.nanoseconds(1));
-            record.await(Math.max(record.checkAt(), earliest));
+            long spread = Math.max(record.checkAt(), earliest[i % earliest.length]);
+            earliest[i % earliest.length] = LeaseClock.saturatedSum(spread, LeaseClock.nanoseconds(1));
+            if (rate.isFixed()) {
+                record.await(spread);
+            } else {
+                record.beginGrace(spread);
+            }
         }
     }
 
@@ -145,8 +148,7 @@ final class LeaseDeadlines {
     void follow() {
         term = 0;
         heap.clear();
-        expired.clear();
-        inFlight.clear();
+        revocations.reset(0);
         checkpoints.clear();
         for (TimedLease record : leases) {
             record.forget();
@@ -180,59 +182,59 @@ final class LeaseDeadlines {
         } else {
             leaseTime.probe();
         }
-        long time = leaseTime.now();
-        while (expired.size() < EXPIRED_PER_SCAN_MAX
-                && !heap.isEmpty()
-                && heap.peek().checkAt() <= time) {
+        scanTime = leaseTime.now();
+        grace.onScan(scanTime);
+        revocations.onScan();
+        checkpoints.proposeDue(scanTime, term);
+        scanSlice();
+    }
+
+    private void scanSlice() {
+        for (int left = SLICE_LEASES; !heap.isEmpty() && heap.peek().checkAt() <= scanTime; left--) {
+            if (left == 0) {
+                nextSlice.raise();
+                break;
+            }
             TimedLease record = heap.poll();
             record.forget();
-            if (!record.revoked()) {
-                look(record, time);
+            if (record.deadline() == TimedLease.NONE) {
+                extend(record, fullDeadline(record, scanTime));
+            }
+            if (!record.revoked() && !claimIfExpired(record, scanTime)) {
+                watch(record, end(record, record.deadline()));
             }
         }
-        checkpoints.proposeDue(time, term);
         proposeExpired();
     }
 
-    private void look(TimedLease record, long time) {
-        long deadline = record.deadline();
-        if (deadline == TimedLease.NONE) {
-            extend(record, fullDeadline(record, time));
-            deadline = record.deadline();
-        }
-        if (deadline <= time && record.moveDeadline(deadline, TimedLease.CLAIMED)) {
-            expiredLeases.increment();
-            expired.add(record);
-        } else {
-            watch(record, record.deadline());
-        }
+    private long end(TimedLease record, long deadline) {
+        long spread = record.spreadDeadline();
+        // Until the deadline, the lease stays in the heap under it. A renewal then costs it no time in the grace.
+        return spread == TimedLease.NONE || deadline > scanTime ? deadline : grace.end(deadline, spread);
     }
 
-    /** Keeps as many revocations under way as may be, and repeats the late ones. */
-    void proposeExpired() {
-        if (expired.isEmpty() && inFlight.isEmpty()) {
+    /** Returns whether the lease is claimed now. */
+    private boolean claimIfExpired(TimedLease record, long time) {
+        long deadline = record.deadline();
+        if (deadline >= 0 && end(record, deadline) <= time && record.moveDeadline(deadline, TimedLease.CLAIMED)) {
+            expiredLeases.increment();
+            revocations.queue().add(record, deadline);
+        }
+        return record.deadline() == TimedLease.CLAIMED;
+    }
+
+    /** A renewal waits for the revocation of this lease (R125). */
+    void expedite(TimedLease record) {
+        if (term == 0 || record.revoked()) {
             return;
         }
-        inFlight.removeIf(revocation -> revocation.record.revoked());
-        long time = leaseTime.now();
-        for (int i = 0; i < inFlight.size(); i++) {
-            if (time - inFlight.get(i).since >= requestTimeout) {
-                inFlight.set(i, propose(inFlight.get(i).record, time));
-            }
+        if (record.spreadDeadline() == TimedLease.NONE) {
+            claimIfExpired(record, leaseTime.now());
         }
-        while (inFlight.size() < IN_FLIGHT_MAX && !expired.isEmpty()) {
-            TimedLease record = expired.poll();
-            if (!record.revoked()) {
-                inFlight.add(propose(record, time));
-            }
-        }
+        revocations.queue().expedite(record);
     }
 
-    private Revocation propose(TimedLease record, long time) {
-        proposer.propose(record.id(), term);
-        return new Revocation(record, time);
+    void proposeExpired() {
+        revocations.advance();
     }
-
-    /** A revocation under way. */
-    private record Revocation(TimedLease record, long since) {}
 }

@@ -18,6 +18,7 @@ import io.kvorum.state.lease.LeaseTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -30,6 +31,7 @@ public final class LeaseReads {
     private final LeaseClock clock;
     private final LeaseAuthority authority;
     private final Supplier<Header> header;
+    private final AtomicInteger overlappingRenewals = new AtomicInteger();
 
     /** @param header of this moment: its revision is the published one (R20e) */
     public LeaseReads(
@@ -47,7 +49,13 @@ public final class LeaseReads {
      * @param permission throws {@link KvorumException} if the client may not renew a lease; any thread
      */
     public KeepAliveStream keepAlive(CallMemory memory, LongConsumer permission, Sink<LeaseKeepAliveResponse> sink) {
-        return RenewalStream.open(memory, permission, new LeaseRenewal(table, clock, authority), header, sink);
+        return RenewalStream.open(
+                memory,
+                new RenewalPipeline(overlappingRenewals),
+                permission,
+                new LeaseRenewal(table, clock, authority),
+                header,
+                sink);
     }
 
     /** Tells the time left (R130). */

@@ -16,7 +16,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * One client's stream of renewals: one answer per request, in order (R124). One request is worked on at a time.
+ * One client's stream of renewals: one answer per request, in order (R124). Requests overlap in a {@link RenewalPipeline}.
  *
  * <p>Whoever brings news (a request, an answer, room in the sink) runs {@link #work()}; if another thread is in there, it
  * goes once more instead. So the sink sees one thread at a time.
@@ -31,6 +31,7 @@ final class RenewalStream implements KeepAliveStream {
     private static final int REQUEST_BYTES = 64;
 
     private final StreamBacklog backlog;
+    private final RenewalPipeline pipeline;
     private final LongConsumer permission;
     private final LeaseRenewal renewal;
     private final Supplier<Header> header;
@@ -42,23 +43,20 @@ final class RenewalStream implements KeepAliveStream {
     private volatile boolean halfClosed;
     private volatile boolean closed;
 
-    /** Set by whoever decided the renewal under way. */
-    private volatile LeaseKeepAliveResponse answer;
-
     private volatile KvorumException failure;
 
     /** Inside {@link #work()} only. */
-    private boolean underWay;
-
     private boolean over;
 
     private RenewalStream(
             CallMemory memory,
+            RenewalPipeline pipeline,
             LongConsumer permission,
             LeaseRenewal renewal,
             Supplier<Header> header,
             Sink<LeaseKeepAliveResponse> sink) {
         this.backlog = new StreamBacklog(memory);
+        this.pipeline = pipeline;
         this.permission = permission;
         this.renewal = renewal;
         this.header = header;
@@ -67,11 +65,12 @@ final class RenewalStream implements KeepAliveStream {
 
     static RenewalStream open(
             CallMemory memory,
+            RenewalPipeline pipeline,
             LongConsumer permission,
             LeaseRenewal renewal,
             Supplier<Header> header,
             Sink<LeaseKeepAliveResponse> sink) {
-        RenewalStream stream = new RenewalStream(memory, permission, renewal, header, sink);
+        RenewalStream stream = new RenewalStream(memory, pipeline, permission, renewal, header, sink);
         sink.onReady(stream::work);
         return stream;
     }
@@ -136,52 +135,58 @@ final class RenewalStream implements KeepAliveStream {
         if (failure != null) {
             return end();
         }
-        if (underWay) {
-            return deliver();
+        if (deliver()) {
+            return true;
         }
-        Long lease = requests.poll();
+        Long lease = requests.peek();
         if (lease == null) {
-            return halfClosed && requests.isEmpty() && end();
+            return halfClosed && requests.isEmpty() && pipeline.isEmpty() && end();
         }
+        RenewalPipeline.Started started = pipeline.tryAdd(lease);
+        if (started == null) {
+            return false;
+        }
+        requests.remove();
         waiting.decrementAndGet();
-        backlog.remove(REQUEST_BYTES);
-        begin(lease);
+        begin(lease, started);
         return true;
     }
 
-    private void begin(long lease) {
+    private void begin(long lease, RenewalPipeline.Started started) {
         try {
             permission.accept(lease);
         } catch (KvorumException refusal) {
-            failure = refusal;
+            started.fail(refusal);
             return;
         }
-        underWay = true;
         // Before the renewal, so that its revision is below the one in which the keys may be deleted (R138).
         Header sampled = header.get();
         renewal.renew(
                 lease,
                 seconds -> {
-                    answer = LeaseKeepAliveResponse.newBuilder()
-                            .setHeader(sampled.toMessage())
-                            .setID(lease)
-                            .setTTL(seconds)
-                            .build();
+                    started.complete(sampled, seconds);
                     work();
                 },
                 refusal -> {
-                    failure = refusal;
+                    started.fail(refusal);
                     work();
                 });
     }
 
     private boolean deliver() {
-        LeaseKeepAliveResponse present = answer;
-        if (present == null || !sink.offer(present)) {
+        RenewalPipeline.Started oldest = pipeline.deliverable();
+        if (oldest == null) {
             return false;
         }
-        answer = null;
-        underWay = false;
+        if (oldest.failure != null) {
+            failure = oldest.failure;
+            return true;
+        }
+        if (!sink.offer(oldest.response)) {
+            return false;
+        }
+        pipeline.removeOldest();
+        backlog.remove(REQUEST_BYTES);
         return true;
     }
 

@@ -33,6 +33,12 @@ public final class TimedLease extends LeaseRecord {
     /** A {@link LeaseTime}, never negative; or {@link #NONE}, or {@link #CLAIMED}. */
     private volatile long deadline = NONE;
 
+    /** While the {@link ElectionGrace} applies, the deadline that etcd's spreading would give it; otherwise {@link #NONE}. */
+    private volatile long spreadDeadline = NONE;
+
+    /** Whether it is in the {@link ExpiryQueue}. Lease lane only. */
+    private boolean queued;
+
     /** The time by which the deadline heap orders this lease, and whether it is in that heap. Lease lane only. */
     private long checkAt;
 
@@ -75,6 +81,29 @@ public final class TimedLease extends LeaseRecord {
 
     void dropDeadline() {
         deadline = NONE;
+        endGrace();
+    }
+
+    long spreadDeadline() {
+        return spreadDeadline;
+    }
+
+    /** Lease lane: the lease can be renewed after its deadline, until it is claimed. */
+    void beginGrace(long spread) {
+        spreadDeadline = spread;
+    }
+
+    /** Call this after the deadline has moved. A thread that sees the end of the grace then also sees the new deadline. */
+    void endGrace() {
+        spreadDeadline = NONE;
+    }
+
+    boolean isQueued() {
+        return queued;
+    }
+
+    void setQueued(boolean inQueue) {
+        queued = inQueue;
     }
 
     long checkAt() {

@@ -9,6 +9,7 @@ import io.kvorum.spi.peer.PeerReceiver;
 import io.kvorum.state.cluster.ClusterState;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /** The latest {@link MemberProgress} of the other members. Older releases send none. Any thread. */
 final class PeerReports implements PeerReceiver {
@@ -50,6 +51,10 @@ final class PeerReports implements PeerReceiver {
     MemberProgress of(MemberId member) {
         Report report = reports.get(member);
         return report == null ? MemberProgress.getDefaultInstance() : report.progress();
+    }
+
+    Stream<MemberProgress> all() {
+        return reports.values().stream().map(Report::progress);
     }
 
     @Override

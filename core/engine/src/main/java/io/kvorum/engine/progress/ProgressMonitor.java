@@ -20,6 +20,7 @@ import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
 import io.kvorum.state.cluster.ClusterState;
+import io.kvorum.state.mvcc.key.RevisionChanges;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,10 +71,17 @@ public final class ProgressMonitor implements Component {
     private final WorkCount probes = new WorkCount();
     private final Signal probe;
     private final Signal divergenceChanged;
+    private final Signal extraReport;
+    private volatile LongSupplier appliedIndex = () -> 0;
+    private volatile boolean lacksSpace;
     private volatile Condition condition = Condition.INITIAL;
     private volatile Consumer<Divergence> divergenceListener = divergence -> {};
     private volatile boolean serving;
     private volatile boolean closed;
+
+    /** Apply lane. */
+    private long reportedIndex;
+
     private long ticks;
     private long slowUntil;
     private long nextTransfer;
@@ -81,6 +90,10 @@ public final class ProgressMonitor implements Component {
     private long spacelessTicks;
     private MemberCondition reportedToConsensus = MemberCondition.UNKNOWN;
     private Fitness reportedToPeers = Fitness.FIT;
+
+    /** The latest sample, while this member is a follower that sends reports. */
+    private @Nullable MemberProgress followerReport;
+
     /**
      * None of these may block.
      *
@@ -119,6 +132,7 @@ public final class ProgressMonitor implements Component {
                 (config.timing().twoElectionTimeouts().toMillis() + interval.toMillis() - 1) / interval.toMillis() + 1;
         this.probe = applyLane.signal(probes::finish);
         this.divergenceChanged = applyLane.signal(() -> divergenceListener.accept(condition.divergence()));
+        this.extraReport = lane.signal(this::reportAppliedIndex);
         PeerChannel channel = transport.channel(PeerReports.CHANNEL);
         this.peers = new PeerReports(self, cluster, channel);
         this.succession = new Succession(self, cluster, transport, peers);
@@ -156,6 +170,7 @@ public final class ProgressMonitor implements Component {
      */
     public void start(Sources sources, Consumer<Condition> listener, Consumer<Divergence> onDivergence) {
         divergenceListener = onDivergence;
+        appliedIndex = sources.appliedIndex();
         runtime.schedule(lane, Duration.ZERO, () -> tick(sources, listener));
     }
 
@@ -209,6 +224,28 @@ public final class ProgressMonitor implements Component {
                 : Optional.of(peers.of(member).getStall()).filter(reason -> !reason.isEmpty());
     }
 
+    /** Whether this leader may add background work to the log at full speed; see {@link Headroom}. Any thread. */
+    public boolean hasHeadroom() {
+        return !lacksSpace && Headroom.exists(appliedIndex.getAsLong(), peers.all());
+    }
+
+    @Override
+    public void onApplied(List<RevisionChanges> changes) {
+        long applied = appliedIndex.getAsLong();
+        if (applied - reportedIndex >= Headroom.REPORT_ENTRIES) {
+            reportedIndex = applied;
+            extraReport.raise();
+        }
+    }
+
+    private void reportAppliedIndex() {
+        if (followerReport != null && !closed) {
+            peers.broadcast(followerReport.toBuilder()
+                    .setAppliedIndex(appliedIndex.getAsLong())
+                    .build());
+        }
+    }
+
     @Override
     public void close() {
         closed = true;
@@ -231,6 +268,9 @@ public final class ProgressMonitor implements Component {
         publish(assess(own, log, ranking, divergence));
         reportToConsensus(consensus, log);
         reportToPeers(consensus, own);
+        boolean follows = status.role() != ConsensusStatus.Role.LEADER
+                && consensus.readOnlyReason().isEmpty();
+        followerReport = follows ? own : null;
         if (status.role() != ConsensusStatus.Role.LEADER) {
             transferPause = STALLED_TICKS;
         } else if (ticks >= nextTransfer) {
@@ -256,8 +296,9 @@ public final class ProgressMonitor implements Component {
         probe.raise();
         catchUp.tick(behind ? Long.MAX_VALUE : 0, applied + applySteps);
         leaderlessTicks = leaderKnown.getAsBoolean() ? 0 : leaderlessTicks + 1;
+        lacksSpace = log.lacksSpace() || storageFull;
         spacelessTicks = log.lacksSpace() ? spacelessTicks + 1 : 0;
-        if (sync.isSlow() || apply.isSlow() || flush.isSlow() || log.lacksSpace() || storageFull) {
+        if (sync.isSlow() || apply.isSlow() || flush.isSlow() || lacksSpace) {
             slowUntil = ticks + SLOW_TICKS;
         }
         return MemberProgress.newBuilder()

@@ -14,15 +14,18 @@ import io.kvorum.tck.sim.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** The leases of one member in virtual time, with an apply lane that can be stopped. */
-final class LeaseWorld implements LeaseAuthority {
+final class LeaseWorld implements LeaseAuthority, ExpiryProposer {
     static final Duration ELECTION = Duration.ofSeconds(1);
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(7);
 
@@ -47,9 +50,26 @@ final class LeaseWorld implements LeaseAuthority {
     boolean applying = true;
     boolean quorum = true;
     boolean appliedInTime = true;
+    boolean headroom = true;
+    boolean rejecting;
+    final Set<Long> postponed = new HashSet<>();
+    /** Revocations are applied one after the other, each after this latency and this much work per lease and key. */
+    Duration latency = Duration.ofMillis(5);
+
+    Duration work = Duration.ZERO;
+    /** The longest time for which a client's write would have waited for that work. */
+    Duration longestWait = Duration.ZERO;
+
+    private final ExpiryRate rate;
+    private long busyUntil;
     private int lives;
 
     LeaseWorld(long seed) {
+        this(seed, new ExpiryRate(0));
+    }
+
+    LeaseWorld(long seed, ExpiryRate rate) {
+        this.rate = rate;
         simulation = new Simulation(seed);
         start();
     }
@@ -60,7 +80,7 @@ final class LeaseWorld implements LeaseAuthority {
             runtime.crash();
         }
         runtime = new SimulatedRuntime(simulation, "n1." + lives++, Path.of("unused"));
-        clock = new LeaseClock(runtime, ELECTION, REQUEST_TIMEOUT, this::proposeExpiry, this::proposeCheckpoints);
+        clock = new LeaseClock(runtime, ELECTION, REQUEST_TIMEOUT, rate, this, this::proposeCheckpoints);
         clock.useAuthority(this);
         table = new LeaseTable<>(runtime.metrics(), clock);
         Replacement stored = table.beginReplacement();
@@ -69,16 +89,33 @@ final class LeaseWorld implements LeaseAuthority {
         reads = new LeaseReads(table, clock, this, () -> new Header(1, 2, revision, 3));
     }
 
-    private void proposeExpiry(long lease, long term) {
+    @Override
+    public boolean propose(long lease, long term, Runnable onFailure) {
+        if (postponed.contains(lease)) {
+            return false;
+        }
         proposals.add(lease);
-        if (applying) {
+        if (rejecting) {
+            onFailure.run();
+        } else if (applying) {
+            long now = simulation.nanoseconds();
+            busyUntil = Math.max(busyUntil, now)
+                    + work.toNanos() * Math.max(1, table.find(lease).keys().size());
+            Duration wait = Duration.ofNanos(busyUntil - now);
+            longestWait = Collections.max(List.of(longestWait, wait));
             SimulatedRuntime life = runtime;
-            simulation.after(Duration.ofMillis(5), () -> {
+            simulation.after(latency.plus(wait), () -> {
                 if (life == runtime && table.exists(lease)) {
                     revoke(lease);
                 }
             });
         }
+        return true;
+    }
+
+    @Override
+    public boolean hasHeadroom() {
+        return headroom;
     }
 
     private void proposeCheckpoints(LeaseCheckpointRequest request, long term) {
@@ -100,6 +137,13 @@ final class LeaseWorld implements LeaseAuthority {
     void grant(long id, long seconds) {
         table.applyGrant(id, seconds);
         published();
+    }
+
+    /** Grants the leases with the IDs from {@code first} to {@code last}. */
+    void grant(long first, long last, long seconds) {
+        for (long id = first; id <= last; id++) {
+            grant(id, seconds);
+        }
     }
 
     List<ByteString> revoke(long id) {

@@ -106,7 +106,8 @@ public final class EngineSettings {
                 gates.isOpen(FeatureGate.COMPACT_HASH_CHECK)
                         ? configuration.get(TuningSettings.COMPACT_HASH_CHECK_TIME)
                         : Duration.ZERO,
-                gates.isOpen(FeatureGate.LEASE_CHECKPOINT));
+                gates.isOpen(FeatureGate.LEASE_CHECKPOINT),
+                configuration.get(PartSettings.LEASE_EXPIRY_RATE).intValue());
     }
 
     private static HistoryRetention retention(Configuration configuration) {

@@ -55,6 +55,11 @@ public class LeaseRecord implements SortedKeys, AttachedLease {
         remainingSeconds = seconds;
     }
 
+    /** The estimated heap of its keys, in bytes. Any thread. */
+    public final long keyBytes() {
+        return keyBytes;
+    }
+
     /** Whether it has ended. */
     public final boolean revoked() {
         return revoked;

@@ -95,6 +95,14 @@ public final class PartSettings {
             .withReplacement(
                     bytes -> bytes > 0 ? Math.max(bytes, CLIENT_MEMORY_LEAST) : bytes, "requests need at least 1 MiB");
 
+    public static final ConfigKey<Long> LEASE_EXPIRY_RATE = Keys.upTo(
+                    "lease-expiry-rate",
+                    0,
+                    1_000_000,
+                    "Maximum number of leases that expire per second; a new leader spreads their deadlines at 3/4 of this rate."
+                            + " 1000 gives etcd's rates, and 0 as many as the cluster can commit.")
+            .withCheck(rate -> rate != 1, "must be 0 or at least 2");
+
     public static final ConfigKey<Duration> WARM_UP = ConfigKey.duration(
             "warm-up",
             Duration.ofSeconds(3),
@@ -135,6 +143,7 @@ public final class PartSettings {
                 Setting.active(PARTS, STATE_MEMORY_BYTES),
                 Setting.active(PARTS, INDEX_CHECKPOINT_BYTES),
                 Setting.active(PARTS, CLIENT_MEMORY_BYTES),
+                Setting.active(PARTS, LEASE_EXPIRY_RATE),
                 Setting.active(PARTS, WARM_UP),
                 Setting.active(PARTS, PREPARE_AFTER));
     }

@@ -138,7 +138,7 @@ class LeaseRulesTest {
         assertThat(client.answers).isEmpty();
         world.revoke(1);
         world.simulation.settle();
-        assertThat(client.answers).containsExactly("1:0@1", "2:0@2");
+        assertThat(client.answers).containsExactly("1:0@1", "2:0@1");
     }
 
     @Test

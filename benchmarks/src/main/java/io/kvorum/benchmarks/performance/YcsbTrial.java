@@ -135,7 +135,7 @@ final class YcsbTrial implements Trial {
                     .filter(profile -> Double.isFinite(profile.storageReadPercent()))
                     .ifPresent(profile -> shares.add(String.format(
                             Locale.ROOT,
-                            "%.0f %% on %s (row cache: %,.0f MiB)",
+                            "%.0f %% on %s (row cache: %,.1f MiB)",
                             profile.storageReadPercent(),
                             server,
                             Figure.mebibytes((long) profile.rowCacheBytes()))));

@@ -17,8 +17,9 @@ public final class Findings {
     private static final double EXPLAINING_PERCENT = 50;
 
     private record MethodDifference(Difference difference, Method method) {
+        /** Zero unless the candidate takes longer. */
         double size() {
-            return difference.relative(difference.in(method));
+            return difference.relative(Math.max(0, difference.in(method)));
         }
     }
 
@@ -46,7 +47,7 @@ public final class Findings {
         return sentences;
     }
 
-    /** The workload whose rate differs most, and the method whose time differs most unless the first sentence names it. */
+    /** The workload whose rate differs most, and the method that loses the most time unless the first sentence names it. */
     private List<String> differences(String candidate) {
         List<Difference> all = Difference.of(profiles, candidate);
         if (all.isEmpty()) {
@@ -59,7 +60,8 @@ public final class Findings {
         all.stream()
                 .flatMap(difference -> difference.methods().map(method -> new MethodDifference(difference, method)))
                 .max(Comparator.comparingDouble(MethodDifference::size))
-                .filter(found -> found.size() > 0 && !largest.cause().equals(Optional.of(found.method())))
+                .filter(found -> found.size() > 0)
+                .filter(found -> largest.elapsed() < 0 || !largest.cause().equals(Optional.of(found.method())))
                 .ifPresent(found -> sentences.add(ofMethod(candidate, found.difference(), found.method())));
         return sentences;
     }
@@ -95,7 +97,7 @@ public final class Findings {
     }
 
     private static String ofMethod(String candidate, Difference difference, Method method) {
-        return "The method of %s whose time differs most is %s, in %s: %s.%s"
+        return "The method in which %s loses the most time is %s, in %s: %s.%s"
                 .formatted(
                         candidate,
                         method.title(),

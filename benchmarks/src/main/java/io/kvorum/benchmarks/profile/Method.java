@@ -22,7 +22,7 @@ record Method(String plugin, String name) implements Comparable<Method> {
     enum Group {
         STORAGE_READS("storage reads"),
         STORAGE_APPLY("storage apply"),
-        STORAGE_BLOCKING("storage flush and snapshot, blocking"),
+        STORAGE_BLOCKING("storage flush and snapshot"),
         LOG_SYNC("log sync"),
         LOG_OTHER("log append and read"),
         BACKGROUND("background calls");

@@ -75,6 +75,8 @@ final class YcsbTest {
 
         assertThat(profile.used().metrics().get("kvorum_storage_rows_total{method=\"get\"}"))
                 .isGreaterThan(400);
+        assertThat(profile.storageReadPercent()).isBetween(40.0, 100.0);
+        assertThat(profile.rowCacheBytes()).isBetween(1.0, count * YcsbRecords.VALUE_BYTES / 3.0);
     }
 
     @Test

@@ -99,6 +99,13 @@ final class ProfilesTest {
     }
 
     @Test
+    void aSlowerMethodIsNamedEvenIfAnotherSavesMore() {
+        add("A", profile(0.9, 0, Map.of("apply", -0.08, "get", 0.01)));
+
+        assertThat(findings().get(1)).startsWith("The method in which mine loses the most time is storage get, in A");
+    }
+
+    @Test
     void backgroundTimeIsNamedButNotBlamedForTheRate() {
         add("A", profile(1.5, 0, Map.of("flush", 1.0)));
 

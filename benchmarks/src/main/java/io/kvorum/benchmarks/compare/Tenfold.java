@@ -26,13 +26,15 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
     static final String ALL = "all";
 
     private static final String DUE_LEASES = "due-leases";
-    private static final int USUAL_DUE_LEASES = 1_000;
+    private static final int USUAL_DUE_LEASES = 500;
     private static final int WARM_UP_CALLS = 60_000;
+    private static final int WARM_UP_SINGLE_PUTS = 5_000;
     private static final double EXPIRY_SECONDS_MAX = 120;
 
     /** An operation that takes less is run again. */
     private static final double RUN_SECONDS = 1.5;
 
+    private static final double WARM_UP_SECONDS = 3;
     private static final double REPEAT_SECONDS = 0.5;
 
     /** What {@code --tenfold} takes. */
@@ -52,6 +54,7 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
         for (MeasuredServer server : servers) {
             progress.println(server.name() + ": warming up");
             server.drive(Workload.puts(300, 30, 1_000), scaled(WARM_UP_CALLS), 60);
+            server.drive(Workload.puts(1, 1, 1_000), scaled(WARM_UP_SINGLE_PUTS), 60);
             server.drive(Workload.gets(false, 300, 30), scaled(WARM_UP_CALLS), 60);
         }
         GrowthTable table =
@@ -77,19 +80,15 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
 
     private void measure(Operation operation, MeasuredServer server, GrowthTable table) throws InterruptedException {
         int size = scaled(operation.usualSize());
-        timings(operation, server, size); // the warm-up
-        table.add(
-                server.name(),
-                size,
-                timings(operation, server, size),
-                10 * size,
-                timings(operation, server, 10 * size));
+        timings(operation, server, size, WARM_UP_SECONDS);
+        Map<String, Timing> usual = timings(operation, server, size, RUN_SECONDS);
+        table.add(server.name(), size, usual, 10 * size, timings(operation, server, 10 * size, RUN_SECONDS));
     }
 
-    private Map<String, Timing> timings(Operation operation, MeasuredServer server, int size)
+    private Map<String, Timing> timings(Operation operation, MeasuredServer server, int size, double seconds)
             throws InterruptedException {
         Stopwatch stopwatch = new Stopwatch(server.pids(), REPEAT_SECONDS * scale);
-        long end = System.nanoTime() + (long) (RUN_SECONDS * scale * 1e9);
+        long end = System.nanoTime() + (long) (seconds * scale * 1e9);
         do {
             try (Session session = new Session(server::connect, stopwatch)) {
                 operation.steps().run(session, size);

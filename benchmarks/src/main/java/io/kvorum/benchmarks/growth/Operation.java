@@ -11,11 +11,11 @@ import java.util.List;
 public record Operation(String name, int usualSize, Steps steps) {
     /** Those that leave many keys behind come last. */
     public static final List<Operation> ALL = List.of(
-            new Operation("connections", 500, ClientOperations::connections),
-            new Operation("locks", 200, ClientOperations::locks),
-            new Operation("roles", 1_000, ClientOperations::roles),
-            new Operation("leases", 10_000, LeaseOperations::leases),
-            new Operation("watchers", 5_000, WatchOperations::watchers),
+            new Operation("connections", 200, ClientOperations::connections),
+            new Operation("locks", 100, ClientOperations::locks),
+            new Operation("roles", 500, ClientOperations::roles),
+            new Operation("leases", 2_000, LeaseOperations::leases),
+            new Operation("watchers", 2_000, WatchOperations::watchers),
             new Operation("resumed-watches", 1_000, WatchOperations::resumed),
             new Operation("queue", 20_000, RangeOperations::queue),
             new Operation("ranges", 50_000, RangeOperations::ranges));

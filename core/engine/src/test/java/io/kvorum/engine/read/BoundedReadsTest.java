@@ -75,6 +75,20 @@ class BoundedReadsTest {
     }
 
     @Test
+    void rowsThatASortHasDroppedTakeNoMemory() {
+        reads.run(new FakeCall(budget), reply("sorted"), meter -> {
+            for (int i = 0; i < 100; i++) {
+                collect(meter, 1);
+                meter.release(MIB);
+            }
+            return collect(meter, 1);
+        });
+        simulation.settle();
+        assertThat(heard).containsExactly("sorted 1");
+        assertThat(budget.taken()).isLessThan(2 * MIB);
+    }
+
+    @Test
     void nobodyWaitsForMemoryLongerThanForAnythingElse() {
         FakeCall first = read("first", 20);
         FakeCall second = read("second", 25);

@@ -101,7 +101,7 @@ final class MemberModule extends AbstractModule {
                 Engine.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
         StorageBackend plugin = part.call(() -> factory.create(configuration.of(part), context));
-        return new WriteBehindStorage(new TimedStorage(plugin, runtime), runtime, appliedAheadBytes() / 4);
+        return new WriteBehindStorage(new TimedStorage(plugin, runtime), appliedAheadBytes() / 4);
     }
 
     private long appliedAheadBytes() {

@@ -417,8 +417,7 @@ public final class SimulatedNode {
     private void startParts(Bootstrap bootstrap) {
         StorageFactory storageFactory = parts.storage().apply(disk);
         StorageBackend plugin = storageFactory.create(Config.defaults(storageFactory.configKeys()), storageContext());
-        WriteBehindStorage behind =
-                new WriteBehindStorage(new TimedStorage(plugin, runtime), runtime, APPLIED_AHEAD_BYTES);
+        WriteBehindStorage behind = new WriteBehindStorage(new TimedStorage(plugin, runtime), APPLIED_AHEAD_BYTES);
         DeferringStorage deferring = new DeferringStorage(behind, APPLIED_AHEAD_BYTES);
         storage = watch.watch(id, deferring);
         WalFactory walFactory = parts.wal().apply(disk);

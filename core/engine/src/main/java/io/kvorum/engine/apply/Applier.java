@@ -155,7 +155,7 @@ public final class Applier implements ReplicatedStateMachine {
 
     /** See {@link io.kvorum.engine.Engine#allowWritingBehind}. */
     public void allowWritingBehind(WriteBehindStorage storage) {
-        storage.queueWhile(space::lacksDiskSpace);
+        storage.queueWhile(space::lacksDiskSpace, new BackgroundWriter(runtime, storage)::wakeUp);
         storageIsBackedUp = storage::isBackedUp;
     }
 

@@ -1,7 +1,5 @@
 package io.kvorum.state.deferred;
 
-import io.kvorum.spi.runtime.NodeRuntime;
-import io.kvorum.spi.runtime.Signal;
 import io.kvorum.spi.storage.LoadedRows;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
@@ -32,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The writer works off the queue itself, and so waits for space, if the queue is full or if a call needs all earlier batches.
  */
 public final class WriteBehindStorage extends OverlaidStorage {
-    private final NodeRuntime runtime;
     private final long bytesMax;
 
     /** A call stays in the queue while it runs, so an empty queue means that the backend has no other writer. */
@@ -46,24 +43,28 @@ public final class WriteBehindStorage extends OverlaidStorage {
     private volatile @Nullable Throwable failure;
     private volatile boolean closed;
 
-    /** Created on first use, because it starts a thread. Writer only. */
-    private @Nullable Signal signal;
+    private Runnable wakeUp = () -> {};
 
     /** @param bytesMax the memory for queued rows */
-    public WriteBehindStorage(StorageBackend backend, NodeRuntime runtime, long bytesMax) {
+    public WriteBehindStorage(StorageBackend backend, long bytesMax) {
         super(backend);
-        this.runtime = runtime;
         this.bytesMax = bytesMax;
-        runtime.metrics()
-                .gauge(
-                        "kvorum_storage_queued_bytes",
-                        "Memory of the rows that are applied, but wait for a storage whose disk is nearly full.",
-                        bytes::get);
     }
 
-    /** Nothing is queued before this call. The condition is evaluated for every batch. */
-    public void queueWhile(BooleanSupplier diskIsNearlyFull) {
+    /**
+     * Nothing is queued before this call.
+     *
+     * @param diskIsNearlyFull evaluated for every batch
+     * @param onQueued called by the writer; must have {@link #runQueued} called on another lane
+     */
+    public void queueWhile(BooleanSupplier diskIsNearlyFull, Runnable onQueued) {
+        wakeUp = onQueued;
         lacksSpace = diskIsNearlyFull;
+    }
+
+    /** Estimated memory of the queued rows. Any thread. */
+    public long bytes() {
+        return bytes.get();
     }
 
     /** Whether background work should pause, to leave the rest of the queue to clients. Any thread. */
@@ -115,19 +116,17 @@ public final class WriteBehindStorage extends OverlaidStorage {
     private void enqueue(Runnable call) {
         requireUsable();
         calls.add(call);
-        if (signal == null) {
-            signal = runtime.lane("storage-writer", 1).signal(this::drainInBackground);
-        }
-        signal.raise();
+        wakeUp.run();
     }
 
-    private void drainInBackground() {
+    /** Passes the queued calls to the backend. Blocks while it waits for space, and throws if it fails. */
+    public void runQueued() {
         try {
             drain();
         } catch (RuntimeException cause) {
             // Closing the backend cancels a wait for space.
             if (!closed) {
-                runtime.halt("the storage failed to write on a nearly full disk", cause);
+                throw cause;
             }
         }
     }

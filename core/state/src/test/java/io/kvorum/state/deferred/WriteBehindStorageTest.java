@@ -38,14 +38,14 @@ final class WriteBehindStorageTest {
     private final SimulatedRuntime runtime = new SimulatedRuntime(simulation, "member", Path.of("member"));
     private final HeapStorage rows = new HeapStorage();
     private final List<String> calls = new ArrayList<>();
-    private final WriteBehindStorage storage = new WriteBehindStorage(new Backend(), runtime, 1_000);
+    private final WriteBehindStorage storage = new WriteBehindStorage(new Backend(), 1_000);
     private boolean lacksSpace = true;
     private boolean broken;
 
     @BeforeEach
     void start() {
         runtime.onHalt(halt -> {});
-        storage.queueWhile(() -> lacksSpace);
+        storage.queueWhile(() -> lacksSpace, runtime.lane("background", 1).signal(storage::runQueued)::raise);
     }
 
     @Test
@@ -63,7 +63,7 @@ final class WriteBehindStorageTest {
         simulation.settle();
         assertThat(calls).containsExactly("stats", "apply", "flush", "apply");
         assertThat(flushed).isCompleted();
-        assertThat(runtime.metrics().gauge("kvorum_storage_queued_bytes")).isZero();
+        assertThat(storage.bytes()).isZero();
     }
 
     @Test

@@ -99,8 +99,7 @@ final class Core {
                         tokens,
                         extraParts,
                         checkpoint));
-        this.callers =
-                new Callers(config.authentication(), state.users(), tokens, state::publishedIndex, runtime.clock());
+        this.callers = new Callers(config.authentication(), state.users(), tokens, state::publishedIndex, runtime);
         this.timeouts = new TimeoutReasons(config, runtime.clock(), leader, state.cluster(), peers);
         this.memory = new StateMemory(
                 state, new StateMemory.Limit(self, config.limits().stateMemoryBytes()), runtime.metrics());

@@ -12,10 +12,12 @@ import io.kvorum.engine.config.SignedTokens;
 import io.kvorum.engine.config.TokenScheme;
 import io.kvorum.spi.auth.Credential;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.state.access.AuthView;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.access.Rights;
 import io.kvorum.state.auth.AuthStore;
+import io.kvorum.state.cache.CacheMeters;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -30,6 +32,7 @@ public final class Callers {
     private final TokenTable tokens;
     private final LongSupplier appliedIndex;
     private final Clock clock;
+    private final CacheMeters signedMeters;
     private final Cache<String, Optional<SignedTokens.Claims>> signed = Caffeine.newBuilder()
             .maximumWeight(SIGNED_LETTERS_MAX)
             .weigher((String token, Optional<SignedTokens.Claims> claims) -> token.length())
@@ -40,12 +43,14 @@ public final class Callers {
     private volatile OutsideUsers outside;
 
     /** @param appliedIndex how far this member has applied and published */
-    public Callers(Authentication rules, AuthStore store, TokenTable tokens, LongSupplier appliedIndex, Clock clock) {
+    public Callers(
+            Authentication rules, AuthStore store, TokenTable tokens, LongSupplier appliedIndex, NodeRuntime runtime) {
         this.rules = rules;
         this.store = store;
         this.tokens = tokens;
         this.appliedIndex = appliedIndex;
-        this.clock = clock;
+        this.clock = runtime.clock();
+        this.signedMeters = CacheMeters.ofBytes(runtime.metrics(), "token", SIGNED_LETTERS_MAX);
     }
 
     /** Adds the users of authenticators. Once, before the first call. */
@@ -80,7 +85,7 @@ public final class Callers {
             String token = context.token().get();
             boolean local = RememberedToken.isWellFormed(token)
                     || (rules.tokens() instanceof TokenScheme.Signed scheme
-                            && signed.get(token, scheme.tokens()::read).isPresent());
+                            && claims(token, scheme).isPresent());
             return local ? null : new Credential.Token(token);
         }
         if (!usesCertificate(context) || context.userV2().isPresent()) {
@@ -194,7 +199,7 @@ public final class Callers {
             return login == null ? null : new Caller(login.user(), view.revision());
         }
         if (rules.tokens() instanceof TokenScheme.Signed scheme) {
-            return signed.get(text, scheme.tokens()::read)
+            return claims(text, scheme)
                     .filter(claims -> claims.holdsAt(clock.wallMilliseconds()))
                     // Members alone have a revision below all others.
                     .filter(claims -> claims.authRevision() >= 0)
@@ -250,5 +255,10 @@ public final class Callers {
     public boolean isOutdated(Caller caller) {
         return caller.authRevision() != 0
                 && caller.authRevision() != store.published().revision();
+    }
+
+    private Optional<SignedTokens.Claims> claims(String token, TokenScheme.Signed scheme) {
+        Optional<SignedTokens.Claims> known = signed.getIfPresent(token);
+        return signedMeters.count(known != null) ? known : signed.get(token, scheme.tokens()::read);
     }
 }

@@ -120,6 +120,9 @@
     <!-- The seed of the property tests in the modules that use the contract kit -->
     <kvorum.property.seed>1</kvorum.property.seed>
 
+    <!-- The seeds of the contract kit's search, for each of a dozen storages and logs. The third is the first with kills -->
+    <kvorum.search.seeds>3</kvorum.search.seeds>
+
     <!-- No test waits without an end, whatever it waits for -->
     <kvorum.test.limits>
       junit.jupiter.execution.timeout.default=15m
@@ -910,6 +913,7 @@
             </properties>
             <systemPropertyVariables>
               <kvorum.property.seed>${kvorum.property.seed}</kvorum.property.seed>
+              <kvorum.search.seeds>${kvorum.search.seeds}</kvorum.search.seeds>
               <kvorum.testing.ports>${kvorum.test.ports}</kvorum.testing.ports>
               <chronicle.analytics.disable>true</chronicle.analytics.disable>
               <chronicle.announcer.disable>true</chronicle.announcer.disable>

@@ -141,6 +141,7 @@ public final class SeparateBuild {
                 "-B",
                 "-s",
                 settings.toString(),
+                "-Dkvorum.search.seeds=3", // the default search would add a minute to each build of a storage or log
                 "-Dmaven.repo.local=" + repository));
         command.addAll(List.of(goals));
         ProcessBuilder build = new ProcessBuilder(command)

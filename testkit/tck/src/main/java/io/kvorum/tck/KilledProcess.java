@@ -1,5 +1,6 @@
 package io.kvorum.tck;
 
+import io.kvorum.spi.Experimental;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -75,6 +76,14 @@ public final class KilledProcess {
     }
 
     private static Process start(Class<?> program, Object contract, Path directory, Path errors) throws IOException {
+        List<String> command = command(List.of("-Xmx256m"), program, contract);
+        command.add(directory.toString());
+        return new ProcessBuilder(command).redirectError(errors.toFile()).start();
+    }
+
+    /** The command that runs {@code program} with additional JVM flags. Its argument is the name of the contract's class. */
+    @Experimental
+    public static List<String> command(List<String> flags, Class<?> program, Object contract) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
@@ -82,10 +91,11 @@ public final class KilledProcess {
                 command.add(flag);
             }
         }
-        command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(flags);
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
-        command.addAll(List.of(contract.getClass().getName(), directory.toString()));
-        return new ProcessBuilder(command).redirectError(errors.toFile()).start();
+        command.add(contract.getClass().getName());
+        return command;
     }
 
     /**

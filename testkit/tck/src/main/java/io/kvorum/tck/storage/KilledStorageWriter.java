@@ -14,9 +14,9 @@ final class KilledStorageWriter {
 
     public static void main(String[] arguments) throws ReflectiveOperationException {
         StorageBackendContract contract = KilledProcess.contract(StorageBackendContract.class, arguments[0]);
-        Path directory = Path.of(arguments[1]);
-        StorageBackend backend = StorageSession.open(
-                contract, contract.factory(), contract.runtime(directory), directory, StorageSession.KEYSPACES);
+        StorageSession session = new StorageSession(contract, contract.valueBytesRequired(), true);
+        session.openAt(Path.of(arguments[1]));
+        StorageBackend backend = session.backend();
         long applied = NumberedBatches.last(StorageSession.rows(backend));
         boolean heard = KilledProcess.say(applied);
         while (heard) {

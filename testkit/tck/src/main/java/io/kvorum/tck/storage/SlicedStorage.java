@@ -33,6 +33,7 @@ final class SlicedStorage extends StorageDecorator {
             }
         }
         backend.apply(sliced);
+        sliced.clear(); // the caller may reuse a batch
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.Await;
-import io.kvorum.tck.BrokenRule;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.KilledProcess;
 import io.kvorum.tck.ThreadedRuntime;
@@ -28,18 +27,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AddLifecycleHook;
 import org.junit.jupiter.api.Test;
 
 /**
  * What every storage backend does (STO-1 to STO-14). Extend it, name your factory, and run it.
  *
- * <p>An instance serves one test; {@link #factory()} is called once for it. The checks against a model are jqwik
- * properties: JUnit's own life-cycle methods do not run around them.
+ * <p>An instance serves one test. The search calls {@link #factory()} for each storage that it opens in a new directory.
  */
 public abstract class StorageBackendContract extends StorageReplacementContract {
     private static final int KILLS = 5;
@@ -110,20 +103,9 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
         return new StorageSession(this);
     }
 
-    /** The check of everything against a sorted map: reads, scans, flush, reopening, crash and replacement. */
-    @Property(tries = 60)
-    @AddLifecycleHook(BrokenRule.class)
-    void required_sto2_randomOperationsMatchAModel(@ForAll("operations") List<StorageOperation> operations) {
-        try (StorageSession session = new StorageSession(this)) {
-            StorageModel model = new StorageModel();
-            operations.forEach(operation -> operation.run(session, model));
-            assertThat(session.rows()).isEqualTo(model.rows());
-        }
-    }
-
-    @Provide
-    Arbitrary<List<StorageOperation>> operations() {
-        return StorageOperation.any(durable()).list().ofMinSize(1).ofMaxSize(40);
+    @Override
+    final StorageSubject subject() {
+        return new StorageSubject(this);
     }
 
     @Test
@@ -321,11 +303,13 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
                 readers.add(CompletableFuture.supplyAsync(() -> seesOnly(expected, snapshot, 5), OTHER_THREAD));
             }
             StorageSnapshot later = null;
+            List<StorageRow> expectedLater = null;
             for (int round = 0; round < 30; round++) {
                 StorageWorkload.churn(session, model, round);
                 session.flush();
                 if (round == 15) {
                     later = session.backend().snapshot();
+                    expectedLater = model.rows();
                     expected.forEach(row ->
                             assertThat(snapshot.get(row.keyspace(), row.key())).isEqualTo(row.value()));
                 }
@@ -335,7 +319,9 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             assertThat(snapshot.approximateBytes()).isPositive();
             snapshot.close();
             snapshot.close();
-            assertThat(StorageSession.rows(later)).isNotEqualTo(expected);
+            assertThat(StorageSession.rows(later))
+                    .as("a snapshot that is first read after later batches")
+                    .isEqualTo(expectedLater);
             later.close();
             assertThat(session.rows()).isEqualTo(model.rows());
         }
@@ -480,6 +466,7 @@ public abstract class StorageBackendContract extends StorageReplacementContract 
             StorageWorkload.fill(session, model, 500);
             StorageSnapshot snapshot = session.backend().snapshot();
             List<StorageRow> frozen = session.rows();
+            StorageSession.rows(snapshot); // a snapshot that begins at its first read violates STO-5, not this rule
             var first = session.backend().defragment();
             for (int round = 0; round < 30; round++) {
                 StorageWorkload.churn(session, model, round);

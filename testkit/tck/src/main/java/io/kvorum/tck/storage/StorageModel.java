@@ -1,26 +1,29 @@
 package io.kvorum.tck.storage;
 
 import io.kvorum.spi.Bytes;
-import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.WriteBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
-/** The slow, obvious storage: sorted maps, and the states since the last flush. */
+/** What a storage must hold: sorted maps, and a fingerprint of the rows after each batch, to judge a recovery. */
 final class StorageModel {
-    private NavigableMap<String, NavigableMap<Bytes, Bytes>> state = new TreeMap<>();
-    // All states a crash may leave: that of the last flush, and those after each batch since
-    private final List<NavigableMap<String, NavigableMap<Bytes, Bytes>>> sinceFlush = new ArrayList<>();
+    private final Map<Keyspace, NavigableMap<Bytes, Bytes>> state = new HashMap<>();
+    private final List<Long> history = new ArrayList<>(List.of(0L));
+    private int flushedPosition;
     private long bulkRows;
 
     StorageModel() {
-        StorageSession.KEYSPACES.forEach(keyspace -> state.put(keyspace.name(), new TreeMap<>()));
-        sinceFlush.add(copy(state));
+        StorageSession.KEYSPACES.forEach(keyspace -> state.put(keyspace, new TreeMap<>()));
     }
 
     /** A key of the bulk keyspace that was never used, anywhere in the order. */
@@ -32,86 +35,98 @@ final class StorageModel {
                 .array());
     }
 
-    /** Some key that is there, chosen by {@code number}; null if there is none. */
+    /** An existing key, chosen by {@code number}; null if there is none. */
+    @Nullable
     Bytes existingKey(Keyspace keyspace, int number) {
         List<Bytes> keys = new ArrayList<>(rows(keyspace).keySet());
         return keys.isEmpty() ? null : keys.get(Math.floorMod(number, keys.size()));
     }
 
     void apply(WriteBatch batch) {
+        long fingerprint = history.get(position());
         for (int i = 0; i < batch.size(); i++) {
-            if (batch.value(i) == null) {
-                rows(batch.keyspace(i)).remove(batch.key(i));
-            } else {
-                rows(batch.keyspace(i)).put(batch.key(i), batch.value(i));
-            }
+            NavigableMap<Bytes, Bytes> rows = rows(batch.keyspace(i));
+            Bytes value = batch.value(i);
+            Bytes old = value == null ? rows.remove(batch.key(i)) : rows.put(batch.key(i), value);
+            fingerprint += hash(batch.keyspace(i), batch.key(i), value) - hash(batch.keyspace(i), batch.key(i), old);
         }
-        sinceFlush.add(copy(state));
+        history.add(fingerprint);
+    }
+
+    /** Replaces all rows, which is not durable before {@link #flushed}. */
+    void replace(List<StorageRow> rows) {
+        setRows(rows);
+        history.add(fingerprint(rows));
+    }
+
+    /** The number of the last batch. */
+    int position() {
+        return history.size() - 1;
     }
 
     void flushed() {
-        sinceFlush.clear();
-        sinceFlush.add(copy(state));
+        flushed(position());
     }
 
-    void replaced(List<StorageRow> rows) {
-        state.values().forEach(NavigableMap::clear);
-        rows.forEach(row -> rows(row.keyspace()).put(row.key(), row.value()));
-        flushed();
+    void flushed(int position) {
+        flushedPosition = Math.max(flushedPosition, position);
+    }
+
+    /** The fingerprints of the states that a crash may leave. */
+    List<Long> recoverable() {
+        return List.copyOf(history.subList(flushedPosition, history.size()));
+    }
+
+    /** The fingerprints of the states before the last flush. */
+    List<Long> outdated() {
+        return List.copyOf(history.subList(0, flushedPosition));
     }
 
     /**
-     * Takes over what a crash has left, if it may. To be recovered is not to be flushed (STO-2): another crash may go
-     * further back, down to the last flush.
+     * Continues from what a crash has left, or returns false if it must not leave that. Recovered rows are not flushed (STO-2): another
+     * crash may go back further, as far as the last flush.
      */
     boolean recoveredTo(List<StorageRow> found) {
-        for (int i = sinceFlush.size() - 1; i >= 0; i--) {
-            if (listed(sinceFlush.get(i)).equals(found)) {
-                state = copy(sinceFlush.get(i));
-                sinceFlush.subList(i + 1, sinceFlush.size()).clear();
-                return true;
-            }
+        int position = history.lastIndexOf(fingerprint(found));
+        if (position < flushedPosition) {
+            return false;
         }
-        return false;
+        history.subList(position + 1, history.size()).clear();
+        setRows(found);
+        return true;
+    }
+
+    private void setRows(List<StorageRow> rows) {
+        state.values().forEach(Map::clear);
+        rows.forEach(row -> rows(row.keyspace()).put(row.key(), row.value()));
     }
 
     List<StorageRow> rows() {
-        return listed(state);
-    }
-
-    List<StorageRow> scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
-        List<StorageRow> rows = new ArrayList<>();
-        rows(keyspace).forEach((key, value) -> {
-            if (range.contains(key)) {
-                rows.add(new StorageRow(keyspace, key, value));
-            }
-        });
-        if (descending) {
-            Collections.reverse(rows);
-        }
-        return rows.subList(0, Math.min(limit, rows.size()));
-    }
-
-    Bytes get(Keyspace keyspace, Bytes key) {
-        return rows(keyspace).get(key);
-    }
-
-    private NavigableMap<Bytes, Bytes> rows(Keyspace keyspace) {
-        return state.get(keyspace.name());
-    }
-
-    private static NavigableMap<String, NavigableMap<Bytes, Bytes>> copy(
-            NavigableMap<String, NavigableMap<Bytes, Bytes>> original) {
-        NavigableMap<String, NavigableMap<Bytes, Bytes>> copy = new TreeMap<>();
-        original.forEach((name, rows) -> copy.put(name, new TreeMap<>(rows)));
-        return copy;
-    }
-
-    private static List<StorageRow> listed(NavigableMap<String, NavigableMap<Bytes, Bytes>> from) {
         List<StorageRow> rows = new ArrayList<>();
         for (Keyspace keyspace : StorageSession.KEYSPACES) {
-            from.get(keyspace.name()).forEach((key, value) -> rows.add(new StorageRow(keyspace, key, value)));
+            rows(keyspace).forEach((key, value) -> rows.add(new StorageRow(keyspace, key, value)));
         }
         return rows;
+    }
+
+    NavigableMap<Bytes, Bytes> rows(Keyspace keyspace) {
+        return Objects.requireNonNull(state.get(keyspace));
+    }
+
+    static long fingerprint(List<StorageRow> rows) {
+        return rows.stream()
+                .mapToLong(row -> hash(row.keyspace(), row.key(), row.value()))
+                .sum();
+    }
+
+    /** Zero for an absent row, so that the fingerprint is the sum over all keys. */
+    static long hash(Keyspace keyspace, Bytes key, @Nullable Bytes value) {
+        return value == null ? 0 : mix(mix(keyspace.hashCode(), key), value);
+    }
+
+    private static long mix(long hash, Bytes bytes) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.array(), bytes.offset(), bytes.length());
+        return new SplittableRandom(hash ^ checksum.getValue() ^ ((long) bytes.length() << 32)).nextLong();
     }
 }

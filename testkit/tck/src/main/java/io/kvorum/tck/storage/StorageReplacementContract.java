@@ -13,7 +13,6 @@ import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.tck.Await;
 import io.kvorum.tck.BrokenRule;
-import io.kvorum.tck.VolumeContract;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** How all rows of a backend are replaced by others (STO-6, STO-12 to STO-14): the part of {@link StorageBackendContract} about that. */
 @ExtendWith(BrokenRule.class)
-abstract class StorageReplacementContract extends VolumeContract {
+abstract class StorageReplacementContract extends StorageSearchContract {
     static final Executor OTHER_THREAD = task -> new Thread(task, "reader").start();
 
     abstract StorageSession session();
@@ -77,6 +76,7 @@ abstract class StorageReplacementContract extends VolumeContract {
             StorageWorkload.fill(session, model, 300);
             List<StorageRow> before = session.rows();
             StorageSnapshot snapshot = session.backend().snapshot();
+            StorageSession.rows(snapshot); // a snapshot that begins at its first read violates STO-5, not this rule
             RowCursor cursor = session.backend().scan(StorageSession.BULK, KeyRange.ALL, false, 1_000);
             assertThat(cursor.next()).isTrue();
             session.backend().replaceAll(new ListedRows(StorageWorkload.replacement(200)));

@@ -10,15 +10,14 @@ import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.tck.Await;
+import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.FixedStorageContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A backend that is opened, crashed and opened again during one test, in a directory of its own. */
 final class StorageSession implements AutoCloseable {
@@ -34,22 +33,25 @@ final class StorageSession implements AutoCloseable {
 
     private final StorageBackendContract contract;
     private final StorageFactory factory;
-    private final Path root;
+    private final int valueBytesRequired;
+    private final boolean sliced;
+    private Path root;
     private final List<StorageBackend> abandoned = new ArrayList<>();
     private final List<NodeRuntime> runtimes = new ArrayList<>();
     private Path directory;
     private StorageBackend backend;
 
     StorageSession(StorageBackendContract contract) {
+        this(contract, contract.valueBytesRequired(), true);
+        open(KEYSPACES);
+    }
+
+    /** Opens nothing yet. */
+    StorageSession(StorageBackendContract contract, int valueBytesRequired, boolean sliced) {
+        this.valueBytesRequired = valueBytesRequired;
+        this.sliced = sliced;
         this.contract = contract;
         this.factory = contract.factory();
-        try {
-            this.root = Files.createTempDirectory("storage");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        this.directory = root.resolve("storage");
-        open(KEYSPACES);
     }
 
     StorageBackend backend() {
@@ -57,26 +59,30 @@ final class StorageSession implements AutoCloseable {
     }
 
     Path directory() {
+        if (directory == null) {
+            try {
+                root = Files.createTempDirectory("storage");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            directory = root.resolve("storage");
+        }
         return directory;
     }
 
     void open(List<Keyspace> keyspaces) {
-        NodeRuntime runtime = contract.runtime(directory);
+        NodeRuntime runtime = contract.runtime(directory());
         runtimes.add(runtime);
-        backend = open(contract, factory, runtime, directory, keyspaces);
+        StorageBackend opened = factory.create(
+                contract.config(factory),
+                new FixedStorageContext(runtime, directory, keyspaces, valueBytesRequired)
+                        .withVolume(contract.faultyVolume()));
+        backend = sliced ? new SlicedStorage(opened) : opened;
     }
 
-    /** The part under test in {@code directory}, handed nothing but slices. */
-    static StorageBackend open(
-            StorageBackendContract contract,
-            StorageFactory factory,
-            NodeRuntime runtime,
-            Path directory,
-            List<Keyspace> keyspaces) {
-        return new SlicedStorage(factory.create(
-                contract.config(factory),
-                new FixedStorageContext(runtime, directory, keyspaces, contract.valueBytesRequired())
-                        .withVolume(contract.faultyVolume())));
+    void openAt(Path other) {
+        directory = other;
+        open(KEYSPACES);
     }
 
     void reopen(List<Keyspace> keyspaces) {
@@ -154,12 +160,8 @@ final class StorageSession implements AutoCloseable {
         }
         abandoned.forEach(StorageBackend::close);
         runtimes.forEach(Await::closeIfPossible);
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (root != null) {
+            DirectoryCopy.delete(root);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 final class WalSession implements AutoCloseable {
     private final WriteAheadLogContract contract;
     private final WalFactory factory;
+    private final boolean sliced;
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<WriteAheadLog> abandoned = new ArrayList<>();
     private final List<NodeRuntime> runtimes = new ArrayList<>();
@@ -25,6 +26,11 @@ final class WalSession implements AutoCloseable {
     private WriteAheadLog log;
 
     WalSession(WriteAheadLogContract contract, Path directory) {
+        this(contract, directory, true);
+    }
+
+    WalSession(WriteAheadLogContract contract, Path directory, boolean sliced) {
+        this.sliced = sliced;
         this.contract = contract;
         this.factory = contract.factory();
         this.directory = directory;
@@ -96,8 +102,9 @@ final class WalSession implements AutoCloseable {
 
     private List<WalRecord> openAgain() {
         List<WalRecord> replayed = new ArrayList<>();
-        log = new SlicedLog(
-                opener.open((lsn, type, payload) -> replayed.add(new WalRecord(lsn, type, Bytes.copyOf(payload)))));
+        WriteAheadLog opened =
+                opener.open((lsn, type, payload) -> replayed.add(new WalRecord(lsn, type, Bytes.copyOf(payload))));
+        log = sliced ? new SlicedLog(opened) : opened;
         return replayed;
     }
 

@@ -19,7 +19,6 @@ import io.kvorum.tck.BrokenRule;
 import io.kvorum.tck.DirectoryCopy;
 import io.kvorum.tck.KilledProcess;
 import io.kvorum.tck.ThreadedRuntime;
-import io.kvorum.tck.VolumeContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * What every write-ahead log does (WAL-1 to WAL-11). Extend it, name your factory, and run it.
  *
- * <p>An instance serves one test; {@link #factory()} is called once for it.
+ * <p>An instance serves one test. The search calls {@link #factory()} for each log that it opens in a new directory.
  */
 @ExtendWith(BrokenRule.class)
-public abstract class WriteAheadLogContract extends VolumeContract {
+public abstract class WriteAheadLogContract extends WalSearchContract {
     /** The part under test. */
     protected abstract WalFactory factory();
 
@@ -155,6 +154,11 @@ public abstract class WriteAheadLogContract extends VolumeContract {
     Path temporaryDirectory;
 
     private WalSession session;
+
+    @Override
+    final WalSubject subject() {
+        return new WalSubject(this);
+    }
 
     @BeforeEach
     void makeSession() {

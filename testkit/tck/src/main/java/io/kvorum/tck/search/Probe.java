@@ -1,0 +1,73 @@
+package io.kvorum.tck.search;
+
+import io.kvorum.spi.Experimental;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** Tells the search what a running scenario is doing, so that an exception or a hang is blamed on the right rule. */
+@Experimental
+public class Probe {
+    private static final int HANG_SECONDS = 60;
+
+    private volatile String rule = "";
+    private volatile boolean progressed;
+
+    static final class Hang extends AssertionError {
+        private static final long serialVersionUID = 1L;
+
+        Hang() {
+            super("a call did not return within " + HANG_SECONDS + " s");
+        }
+    }
+
+    Probe() {}
+
+    /** Names the rule that a failure from now on violates. Each call counts as progress. */
+    public final void checking(String newRule) {
+        rule = newRule;
+        progressed = true;
+    }
+
+    /** Runs an operation that writes to {@code directory}. Whatever a kill leaves there meanwhile must meet the expectation. */
+    public void killable(Path directory, Serializable expectation, Runnable operation) {
+        operation.run();
+    }
+
+    final String rule() {
+        return rule;
+    }
+
+    /** Runs a task on a new thread, which is abandoned if it makes no progress. */
+    final Optional<Finding> watch(Consumer<Probe> task) {
+        FutureTask<Boolean> future = new FutureTask<>(() -> task.accept(this), true);
+        Thread thread = new Thread(future, "search");
+        thread.setDaemon(true);
+        thread.start();
+        for (int idle = 0; idle < HANG_SECONDS; idle = progressed ? 0 : idle + 1) {
+            progressed = false;
+            try {
+                future.get(1, TimeUnit.SECONDS);
+                return Optional.empty();
+            } catch (ExecutionException failed) {
+                return Optional.of(Finding.of(rule, failed.getCause() == null ? failed : failed.getCause()));
+            } catch (TimeoutException running) {
+                // The loop checks for progress.
+            } catch (InterruptedException interrupted) {
+                future.cancel(true);
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("the search was interrupted", interrupted);
+            }
+        }
+        Hang hang = new Hang();
+        hang.setStackTrace(thread.getStackTrace());
+        Finding finding = Finding.of(rule, hang);
+        future.cancel(true);
+        return Optional.of(finding);
+    }
+}

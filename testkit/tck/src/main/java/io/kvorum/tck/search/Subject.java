@@ -1,0 +1,31 @@
+package io.kvorum.tck.search;
+
+import io.kvorum.spi.Experimental;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What the search needs to know about an extension point. The implementing class has a {@code main} method, which passes an instance to
+ * {@link Search#serve}.
+ */
+@Experimental
+public interface Subject<S extends Step<S>> {
+    /** The instance of the contract class. */
+    Object contract();
+
+    /** The rule that is violated if a scenario fails only with slices. */
+    String sliceRule();
+
+    /** The steps for a seed. */
+    List<S> steps(Sizes sizes);
+
+    /** Runs the steps on a new instance of the plug-in, and throws if the plug-in differs from the model. */
+    void run(List<S> steps, boolean sliced, Probe probe);
+
+    /** Whether another process can run the plug-in, and a copy of its directory holds all of its data. */
+    boolean canBeCopied();
+
+    /** Opens what a kill left, and throws unless it meets the expectation that was passed to {@link Probe#killable}. */
+    void recover(Path directory, Serializable expectation, Probe probe);
+}

@@ -1,0 +1,113 @@
+package io.kvorum.tck.search;
+
+import io.kvorum.tck.DirectoryCopy;
+import io.kvorum.tck.search.WriterProgram.Message;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs scenarios. One with kills runs in another process, which is paused again and again during each operation. A copy of the paused
+ * process's directory is what {@code kill -9} would have left, and costs far less than a new JVM for each kill.
+ */
+final class Trials<S extends Step<S>> implements AutoCloseable {
+    /** Keeps the pauses of one operation well below the timeouts in the paused process. */
+    private static final Duration KILLING_TIME_MAX = Duration.ofSeconds(10);
+
+    private final Subject<S> subject;
+    private final SplittableRandom random = new SplittableRandom(1);
+    private @Nullable WriterProcess writer;
+    private int kills;
+
+    Trials(Subject<S> subject) {
+        this.subject = subject;
+    }
+
+    int kills() {
+        return kills;
+    }
+
+    Optional<Finding> run(Scenario<S> scenario) {
+        if (!scenario.kills()) {
+            return new Probe().watch(probe -> subject.run(scenario.steps(), scenario.sliced(), probe));
+        }
+        if (writer == null) {
+            writer = new WriterProcess(subject);
+        }
+        WriterProcess process = writer;
+        process.send(scenario);
+        Optional<Finding> finding = Optional.empty();
+        String rule = "";
+        while (true) {
+            Message message = process.receive();
+            if (message instanceof Message.Ready operation) {
+                rule = operation.rule();
+                process.send(true);
+                if (finding.isEmpty()) {
+                    finding = killDuring(operation, process);
+                }
+            } else if (message instanceof Message.Returned) {
+                process.send(true);
+            } else if (message instanceof Message.Finished finished) {
+                return finding.or(() -> Optional.ofNullable(finished.finding()));
+            } else if (message instanceof Message.Exited exited) {
+                close();
+                if (rule.isEmpty()) {
+                    throw new IllegalStateException("the search's child process did not start: " + exited.output());
+                }
+                return finding.isPresent()
+                        ? finding
+                        : Optional.of(new Finding(rule, "the process crashed: " + exited.output(), "", false));
+            }
+        }
+    }
+
+    /** The intervals grow, so an operation of any length gets a few kills in each order of magnitude of its duration. */
+    private Optional<Finding> killDuring(Message.Ready operation, WriterProcess process) {
+        Path directory = Path.of(operation.directory());
+        long deadline = System.nanoTime() + KILLING_TIME_MAX.toNanos();
+        long interval = random.nextLong(20_000, 300_000);
+        long checked = Long.MIN_VALUE;
+        boolean done = false;
+        while (!done && System.nanoTime() - deadline < 0) {
+            done = process.awaitMessage(interval);
+            interval += (long) (interval * random.nextDouble(1.5));
+            process.pause();
+            try {
+                long digest = DirectoryCopy.digest(directory);
+                if (digest != checked) {
+                    checked = digest;
+                    Optional<Finding> finding = recoverCopy(directory, operation);
+                    if (finding.isPresent()) {
+                        return finding;
+                    }
+                }
+            } finally {
+                process.resume();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Finding> recoverCopy(Path directory, Message.Ready operation) {
+        kills++;
+        Path copy = DirectoryCopy.of(directory);
+        try {
+            return new Probe()
+                    .watch(probe -> subject.recover(copy, operation.expectation(), probe))
+                    .map(found -> found.withMessage("after the process was killed: " + found.message()));
+        } finally {
+            DirectoryCopy.delete(copy);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (writer != null) {
+            writer.close();
+            writer = null;
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.kvorum.tck.storage;
+
+import io.kvorum.spi.Bytes;
+import io.kvorum.spi.storage.KeyRange;
+import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.RowSource;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.tck.search.Sizes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The model's rows at one moment, and the checks of reads against them. A reader that overlaps later batches may see each row that they
+ * change in any of its versions, or not at all. Any thread.
+ */
+final class ExpectedRows {
+    private final Map<Keyspace, NavigableMap<Bytes, Bytes>> rows = new HashMap<>();
+    private final long bulkKeys;
+    private final Set<Long> changedKeys = ConcurrentHashMap.newKeySet();
+    private final Set<Long> laterRows = ConcurrentHashMap.newKeySet();
+
+    ExpectedRows(StorageModel model, long bulkKeys) {
+        this.bulkKeys = bulkKeys;
+        StorageSession.KEYSPACES.forEach(keyspace -> rows.put(keyspace, new TreeMap<>(model.rows(keyspace))));
+    }
+
+    /** Call it before the batch is applied. */
+    void allow(WriteBatch batch) {
+        for (int i = 0; i < batch.size(); i++) {
+            laterRows.add(StorageModel.hash(batch.keyspace(i), batch.key(i), batch.value(i)));
+            changedKeys.add(StorageModel.hash(batch.keyspace(i), batch.key(i), Bytes.EMPTY));
+        }
+    }
+
+    NavigableMap<Bytes, Bytes> rows(Keyspace keyspace) {
+        return Objects.requireNonNull(rows.get(keyspace));
+    }
+
+    /** @param found null if the read did not return the row */
+    void require(String read, Keyspace keyspace, Bytes key, @Nullable Bytes found) {
+        Bytes expected = rows(keyspace).get(key);
+        boolean allowed = Objects.equals(found, expected)
+                || (found == null
+                        ? changedKeys.contains(StorageModel.hash(keyspace, key, Bytes.EMPTY))
+                        : laterRows.contains(StorageModel.hash(keyspace, key, found)));
+        if (!allowed) {
+            throw new AssertionError(read + " returned " + describe(found) + " for key " + brief(key) + " in keyspace "
+                    + keyspace.name() + "; expected " + describe(expected));
+        }
+    }
+
+    void checkLookups(RowSource source, int count, SplittableRandom random) {
+        for (int i = 0; i < count; i++) {
+            Keyspace keyspace = anyKeyspace(random);
+            Bytes key = anyKey(keyspace, random);
+            require("get()", keyspace, key, source.get(keyspace, key));
+        }
+    }
+
+    void checkLookup(RowSource source, Keyspace keyspace, Bytes key) {
+        require("get()", keyspace, key, source.get(keyspace, key));
+    }
+
+    /** Asks for a run of consecutive keys with gaps, and for other keys, some of which are absent. */
+    void checkGetAll(StorageBackend backend, Keyspace keyspace, int count, SplittableRandom random) {
+        TreeSet<Bytes> keys = new TreeSet<>();
+        Bytes first = count >= rows(keyspace).size() ? Bytes.EMPTY : anyKey(keyspace, random);
+        rows(keyspace).tailMap(first).keySet().stream()
+                .filter(key -> random.nextInt(16) > 0)
+                .limit(count)
+                .forEach(keys::add);
+        for (int left = random.nextInt(20); left > 0; left--) {
+            keys.add(anyKey(keyspace, random));
+        }
+        TreeMap<Bytes, Bytes> found = new TreeMap<>();
+        backend.getAll(keyspace, new ArrayList<>(keys), (key, value) -> {
+            if (!keys.contains(key) || found.ceilingKey(key) != null) {
+                throw new AssertionError("getAll() returned key " + brief(key) + " unrequested, twice or out of order");
+            }
+            found.put(key, value);
+        });
+        String read = "getAll() of " + keys.size() + " keys";
+        keys.forEach(key -> require(read, keyspace, key, found.get(key)));
+    }
+
+    /** Scans each keyspace in full. */
+    void checkAll(RowSource source, boolean descending) {
+        for (Keyspace keyspace : StorageSession.KEYSPACES) {
+            new CheckedCursor(this, source, keyspace, KeyRange.ALL, descending, Integer.MAX_VALUE).finish();
+        }
+    }
+
+    /** Some of the scans stop early, which must release what they hold. */
+    void checkScans(RowSource source, int count, SplittableRandom random) {
+        for (int i = 0; i < count; i++) {
+            try (CheckedCursor cursor = anyScan(source, random)) {
+                cursor.advance(random.nextInt(4) == 0 ? random.nextInt(3) : 5_000);
+            }
+        }
+    }
+
+    CheckedCursor anyScan(RowSource source, SplittableRandom random) {
+        Keyspace keyspace = anyKeyspace(random);
+        KeyRange range = RandomRows.range(anyKey(keyspace, random), anyKey(keyspace, random), random);
+        int limit = random.nextInt(3) == 0
+                ? Integer.MAX_VALUE
+                : Sizes.size(random, rows(keyspace).size() + 2);
+        return new CheckedCursor(this, source, keyspace, range, random.nextBoolean(), limit);
+    }
+
+    Keyspace anyKeyspace(SplittableRandom random) {
+        List<Keyspace> filled = StorageSession.KEYSPACES.stream()
+                .filter(keyspace -> !rows(keyspace).isEmpty())
+                .toList();
+        List<Keyspace> choice = filled.isEmpty() || random.nextInt(4) == 0 ? StorageSession.KEYSPACES : filled;
+        return choice.get(random.nextInt(choice.size()));
+    }
+
+    private Bytes anyKey(Keyspace keyspace, SplittableRandom random) {
+        Bytes key = RandomRows.anyKey(keyspace, bulkKeys, random);
+        return random.nextBoolean()
+                ? key
+                : Objects.requireNonNullElse(rows(keyspace).ceilingKey(key), key);
+    }
+
+    private static String describe(@Nullable Bytes value) {
+        return value == null ? "no row" : value.isEmpty() ? "an empty value" : "the value " + brief(value);
+    }
+
+    static String brief(Bytes bytes) {
+        return bytes.length() <= 20
+                ? bytes.toString()
+                : bytes.slice(0, 8) + "..." + bytes.slice(bytes.length() - 8, 8) + " (" + bytes.length() + " bytes)";
+    }
+}

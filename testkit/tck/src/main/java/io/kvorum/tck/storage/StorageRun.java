@@ -1,0 +1,322 @@
+package io.kvorum.tck.storage;
+
+import io.kvorum.spi.storage.Keyspace;
+import io.kvorum.spi.storage.LoadedRows;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.WriteBatch;
+import io.kvorum.tck.Await;
+import io.kvorum.tck.search.ConcurrentReads;
+import io.kvorum.tck.search.Probe;
+import io.kvorum.tck.search.Sizes;
+import io.kvorum.tck.storage.StorageStep.Apply;
+import io.kvorum.tck.storage.StorageStep.Load;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the steps of one scenario on a storage and on the model.
+ *
+ * <p>Shrinking leaves only the steps that a failure needs. So a failure is blamed on a load if the scenario has had one, or else on a
+ * defragmentation, a restart, or the call that showed it.
+ */
+final class StorageRun implements AutoCloseable {
+    private final StorageSession session;
+    private final Probe probe;
+    private final StorageModel model = new StorageModel();
+    private final RandomRows rows;
+    private final StorageReaders readers = new StorageReaders(this::checking, this::expected);
+    private final List<CompletionStage<Void>> defragmentations = new ArrayList<>();
+    private final List<WriteBatch> applied = new ArrayList<>();
+    private @Nullable PendingFlush flush;
+    private @Nullable PendingLoad load;
+    private @Nullable String operationRule;
+    private boolean restarted;
+    /** A storage may give up a defragmentation that overlaps a load, as long as it stays usable. */
+    private boolean defragmentationMayFail;
+
+    private record PendingFlush(CompletionStage<Void> stage, int position) {}
+
+    private record PendingLoad(LoadedRows loaded, List<StorageRow> rows) {}
+
+    /** @param session not opened yet */
+    StorageRun(StorageSession session, int valueBytesMax, Probe probe) {
+        this.session = session;
+        this.probe = probe;
+        rows = new RandomRows(model, valueBytesMax);
+    }
+
+    void run(List<StorageStep> steps) {
+        killable("STO-2", () -> session.open(StorageSession.KEYSPACES));
+        steps.forEach(this::execute);
+        checkEverything();
+        readers.finish();
+        readers.close();
+        if (awaitBackgroundWork()) {
+            checkEverything();
+        }
+    }
+
+    private void execute(StorageStep step) {
+        if (step instanceof Apply apply) {
+            apply(apply);
+        } else if (step instanceof StorageStep.Flush request) {
+            flush(request.awaited());
+        } else if (step instanceof StorageStep.Read read) {
+            read(new SplittableRandom(read.seed()));
+        } else if (step instanceof StorageStep.OpenSnapshot) {
+            readers.openSnapshot(backend());
+        } else if (step instanceof StorageStep.ReadSnapshot read) {
+            readers.readSnapshot(read.close(), new SplittableRandom(read.seed()));
+        } else if (step instanceof StorageStep.OpenCursor open) {
+            readers.openCursor(backend(), new SplittableRandom(open.seed()));
+        } else if (step instanceof StorageStep.FinishCursors) {
+            readers.finishCursors();
+        } else if (step instanceof StorageStep.StartReaders) {
+            readers.startThreads(backend());
+        } else if (step instanceof StorageStep.StopReaders) {
+            readers.stopThreads();
+        } else if (step instanceof Load request) {
+            load(request);
+        } else if (step instanceof StorageStep.Install) {
+            install();
+        } else if (step instanceof StorageStep.DiscardLoad) {
+            discardLoad();
+        } else if (step instanceof StorageStep.Defragment request) {
+            defragment(request.awaited());
+        } else if (step instanceof StorageStep.Reopen reopen) {
+            reopen(reopen.flushed());
+        } else {
+            crash();
+        }
+    }
+
+    private void apply(Apply step) {
+        List<WriteBatch> batches = prepare(step);
+        killable(
+                "STO-3",
+                () -> batches.forEach(batch -> {
+                    checking("STO-3");
+                    backend().apply(batch);
+                }));
+    }
+
+    private List<WriteBatch> prepare(Apply step) {
+        List<WriteBatch> batches = rows.batches(step);
+        batches.forEach(model::apply);
+        batches.forEach(readers::beforeApply);
+        applied.addAll(batches);
+        return batches;
+    }
+
+    private void flush(boolean awaited) {
+        awaitFlush();
+        killable("STO-2", () -> {
+            flush = new PendingFlush(backend().flush(), model.position());
+            if (awaited) {
+                Await.result(flush.stage());
+            }
+        });
+        if (awaited) {
+            awaitFlush();
+        }
+    }
+
+    private void awaitFlush() {
+        PendingFlush pending = flush;
+        if (pending != null) {
+            flush = null;
+            checking("STO-2");
+            Await.result(pending.stage());
+            model.flushed(pending.position());
+        }
+    }
+
+    private void load(Load step) {
+        discardLoad();
+        operationRule = "STO-6";
+        defragmentationMayFail |= !defragmentations.isEmpty();
+        List<StorageRow> replacement = rows.replacement(step);
+        int midway = new SplittableRandom(step.seed()).nextInt(replacement.size() + 1);
+        List<WriteBatch> batches = step.midway() == StorageStep.Midway.APPLY ? prepare(Apply.FEW_ROWS) : List.of();
+        ListedRows source = step.midway() == StorageStep.Midway.SOURCE_FAILS
+                ? new ListedRows(replacement, midway)
+                : new ListedRows(
+                        replacement,
+                        midway,
+                        () -> batches.forEach(batch -> Await.result(
+                                CompletableFuture.runAsync(() -> backend().apply(batch), ConcurrentReads::start))));
+        killable("STO-6", () -> {
+            try {
+                load = new PendingLoad(backend().load(source), replacement);
+            } catch (ListedRows.SourceFailure expected) {
+                return;
+            }
+            if (step.midway() == StorageStep.Midway.SOURCE_FAILS) {
+                throw new AssertionError("load() returned although its source failed");
+            }
+        });
+    }
+
+    private void install() {
+        PendingLoad pending = load;
+        if (pending != null) {
+            readers.beforeInstall();
+            model.replace(pending.rows());
+            killable("STO-6", pending.loaded()::install);
+            model.flushed();
+            discardLoad(); // closing does nothing after an install
+        }
+    }
+
+    private void discardLoad() {
+        PendingLoad pending = load;
+        if (pending != null) {
+            load = null;
+            killable("STO-6", pending.loaded()::close);
+        }
+    }
+
+    private void defragment(boolean awaited) {
+        operationRule = operationRule == null ? "STO-10" : operationRule;
+        defragmentationMayFail |= load != null;
+        killable("STO-10", () -> {
+            defragmentations.add(backend().defragment());
+            if (awaited) {
+                awaitDefragmentations();
+            }
+        });
+    }
+
+    private void awaitDefragmentations() {
+        for (CompletionStage<Void> stage : defragmentations) {
+            Await.result(defragmentationMayFail ? stage.exceptionally(abandoned -> null) : stage);
+        }
+        defragmentations.clear();
+        defragmentationMayFail = false;
+    }
+
+    /** Returns whether there was any. */
+    private boolean awaitBackgroundWork() {
+        boolean running = flush != null || !defragmentations.isEmpty();
+        awaitFlush();
+        killable(defragmentations.isEmpty() ? "STO-2" : "STO-10", this::awaitDefragmentations);
+        return running;
+    }
+
+    private void reopen(boolean flushed) {
+        if (flushed) {
+            flush(true);
+        }
+        readers.finish();
+        discardLoad();
+        awaitBackgroundWork();
+        killable("STO-2", backend()::close);
+        checking("STO-5");
+        readers.close(); // a snapshot may be closed after its storage
+        recover();
+    }
+
+    /** The contract's hook copies files, so no requested work runs meanwhile. A load that is not installed stays on disk. */
+    private void crash() {
+        readers.finish();
+        awaitBackgroundWork();
+        session.crash();
+        readers.close();
+        load = null;
+        recover();
+    }
+
+    private void recover() {
+        restarted = true;
+        killable("STO-2", () -> session.open(StorageSession.KEYSPACES));
+        List<StorageRow> found = session.rows();
+        recoverable(operationRule).require(found, probe);
+        model.recoveredTo(found);
+    }
+
+    private void read(SplittableRandom random) {
+        ExpectedRows expected = expected();
+        checking("STO-3");
+        expected.checkLookups(backend(), 100, random);
+        checkOrderedReads(expected, () -> {
+            expected.checkScans(backend(), 12, random);
+            expected.checkGetAll(backend(), expected.anyKeyspace(random), Sizes.size(random, 3_000), random);
+        });
+    }
+
+    private void checkEverything() {
+        SplittableRandom random = new SplittableRandom(0);
+        read(random);
+        ExpectedRows expected = expected();
+        checking("STO-3");
+        checkWrittenKeys(expected, 300);
+        checkOrderedReads(expected, () -> {
+            expected.checkAll(backend(), false);
+            expected.checkAll(backend(), true);
+            for (Keyspace keyspace : StorageSession.KEYSPACES) {
+                expected.checkGetAll(backend(), keyspace, Integer.MAX_VALUE, random);
+            }
+        });
+    }
+
+    /** If a lookup disagrees with the model too, the rows are wrong, and not the scan. */
+    private void checkOrderedReads(ExpectedRows expected, Runnable reads) {
+        checking("STO-4");
+        try {
+            reads.run();
+        } catch (AssertionError wrong) {
+            checking("STO-3");
+            checkWrittenKeys(expected, Integer.MAX_VALUE);
+            checking("STO-4");
+            throw wrong;
+        }
+    }
+
+    private void checkWrittenKeys(ExpectedRows expected, int sampleSize) {
+        int stride = applied.stream().mapToInt(WriteBatch::size).sum() / sampleSize + 1;
+        int seen = 0;
+        for (WriteBatch batch : applied) {
+            for (int i = 0; i < batch.size(); i++) {
+                if (seen++ % stride == 0) {
+                    expected.checkLookup(backend(), batch.keyspace(i), batch.key(i));
+                }
+            }
+        }
+    }
+
+    /** A kill does not repeat exactly, so shrinking may leave needless steps. It is therefore blamed on the operation that it interrupts. */
+    private void killable(String rule, Runnable operation) {
+        checking(rule);
+        boolean ownRule = rule.equals("STO-6") || rule.equals("STO-10");
+        probe.killable(session.directory(), recoverable(ownRule ? rule : null), operation);
+    }
+
+    private Recoverable recoverable(@Nullable String rule) {
+        return new Recoverable(model.recoverable(), model.outdated(), rule);
+    }
+
+    private void checking(String rule) {
+        boolean content = rule.equals("STO-3") || rule.equals("STO-4");
+        probe.checking(operationRule != null ? operationRule : restarted && content ? "STO-2" : rule);
+    }
+
+    private ExpectedRows expected() {
+        return new ExpectedRows(model, rows.bulkKeys());
+    }
+
+    private StorageBackend backend() {
+        return session.backend();
+    }
+
+    @Override
+    public void close() {
+        readers.close();
+        if (load != null) {
+            load.loaded().close();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.kvorum.tck.wal;
+
+import io.kvorum.tck.search.Sizes;
+import io.kvorum.tck.search.Sizes.Kind;
+import io.kvorum.tck.search.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** A step of the log search. {@link WalRun} executes it. A {@code seed} selects the payloads or positions. */
+sealed interface WalStep extends Step<WalStep> {
+    record Append(int records, int payloadBytes, int seed) implements WalStep {
+        @Override
+        public List<WalStep> simpler() {
+            List<WalStep> simpler = new ArrayList<>();
+            Sizes.smaller(records).forEach(n -> simpler.add(new Append(n, payloadBytes, seed)));
+            Sizes.smaller(payloadBytes).forEach(n -> simpler.add(new Append(records, n, seed)));
+            return simpler;
+        }
+    }
+
+    /** Tries to append a record above the size limit. */
+    record AppendTooLarge() implements WalStep {}
+
+    /** Unless it is awaited, the sync runs on another thread beside the next steps. */
+    record Sync(boolean awaited) implements WalStep {
+        @Override
+        public List<WalStep> simpler() {
+            return awaited ? List.of() : List.of(new Sync(true));
+        }
+    }
+
+    /** Releases this share of the synced records, which may be less than an earlier step has released. */
+    record Release(int percent) implements WalStep {}
+
+    record Read(int seed) implements WalStep {}
+
+    /** Starts threads that read during the next steps. */
+    record StartReaders() implements WalStep {}
+
+    record StopReaders() implements WalStep {}
+
+    record Reopen() implements WalStep {}
+
+    record Crash() implements WalStep {
+        @Override
+        public List<WalStep> simpler() {
+            return List.of(new Reopen());
+        }
+    }
+
+    static List<WalStep> draw(Sizes sizes, boolean durable) {
+        SplittableRandom random = sizes.random();
+        return sizes.mix(
+                append(sizes),
+                List.<Kind<WalStep>>of(
+                        new Kind<>(4, () -> List.of(append(sizes))),
+                        new Kind<>(1, () -> List.of(new AppendTooLarge())),
+                        new Kind<>(2, () -> List.of(new Sync(random.nextBoolean()))),
+                        new Kind<>(2, () -> List.of(new Sync(true), release(random))),
+                        new Kind<>(1, () -> List.of(release(random))),
+                        new Kind<>(sizes.kills() ? 0 : 2, () -> List.of(new Read(random.nextInt(1_000)))),
+                        new Kind<>(
+                                1,
+                                () -> List.of(
+                                        new StartReaders(),
+                                        append(sizes),
+                                        new Sync(true),
+                                        release(random),
+                                        new StopReaders())),
+                        new Kind<>(1, () -> List.of(new Reopen())),
+                        new Kind<>(durable ? 1 : 0, () -> List.of(new Crash()))));
+    }
+
+    private static Append append(Sizes sizes) {
+        Sizes.Amount amount = sizes.amount();
+        return new Append(amount.count(), amount.bytes(), sizes.random().nextInt(1_000));
+    }
+
+    private static Release release(SplittableRandom random) {
+        return new Release(Math.min(100, random.nextInt(130)));
+    }
+}

@@ -16,7 +16,7 @@ import java.util.Map;
 import javax.tools.ToolProvider;
 
 /**
- * A consensus plug-in with a bug, which is compiled from its source when a test needs it.
+ * A plug-in with a bug, which is compiled from its source when a test needs it.
  *
  * @param plugin the plug-in's class; all classes below its package are loaded again
  * @param edits by source file, pairs of a text that occurs once in it, and its replacement
@@ -30,6 +30,13 @@ record Mutant(String name, Class<? extends KvorumPlugin> plugin, Map<Path, List<
     }
 
     ConsensusFactory compile(Path folder) throws IOException, ReflectiveOperationException {
+        Object loaded =
+                load(folder).loadClass(plugin.getName()).getConstructor().newInstance();
+        return ((KvorumPlugin) loaded).consensusFactories().get(0);
+    }
+
+    /** Compiles the changed files into {@code folder}, and returns a loader for the plug-in's package. */
+    ClassLoader load(Path folder) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-implicit:none", "-d", folder.toString()));
         for (Map.Entry<Path, List<String>> file : edits.entrySet()) {
             String source = Files.readString(file.getKey());
@@ -45,11 +52,7 @@ record Mutant(String name, Class<? extends KvorumPlugin> plugin, Map<Path, List<
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .as("the compiler's exit status")
                 .isZero();
-        Object loaded = new Loader(plugin.getPackageName(), folder)
-                .loadClass(plugin.getName())
-                .getConstructor()
-                .newInstance();
-        return ((KvorumPlugin) loaded).consensusFactories().get(0);
+        return new Loader(plugin.getPackageName(), folder);
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** Tests that the protocol fuzzer finds bugs that are planted in the sources of Raft and of the Paxos example. */
+/** Tests that the protocol fuzzer and the contract kit find bugs that are planted in the sources of Raft and of the examples. */
 @NullMarked
 package io.kvorum.docs.fuzz;
 

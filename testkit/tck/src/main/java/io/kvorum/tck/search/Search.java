@@ -68,7 +68,8 @@ public final class Search implements BeforeEachCallback {
                 Scenario<S> scenario = new Scenario<>(subject.steps(new Sizes(seed, kills)), true, kills);
                 Optional<Finding> finding = trials.run(scenario);
                 if (finding.isPresent()) {
-                    System.out.println("Shrinking seed " + seed + ": " + finding.get().message());
+                    System.out.println(
+                            "Shrinking seed " + seed + ": " + finding.get().message());
                     return Optional.of(explain(seed, subject, new Shrinker<>(trials::run, scenario, finding.get())));
                 }
             }

@@ -8,6 +8,7 @@ import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.IndexType;
@@ -26,6 +27,15 @@ final class StoreOptions implements AutoCloseable {
 
     /** A file with this ratio of tombstones is compacted early, to reclaim space and keep reads fast. */
     private static final double DELETIONS_RATIO = 0.5;
+
+    /**
+     * Versions of an object, and objects of one kind, repeat each other but rarely share a block. A dictionary per file compresses them
+     * better than large blocks do, and keeps a read cheap. It consists of sampled blocks, because training doubles the CPU time of a
+     * flush. A larger one would crowd the block cache of a store with many files.
+     */
+    private static final int DICTIONARY_BYTES = 64 << 10;
+
+    private static final int ZSTD_LEVEL = 1;
 
     private final StoreMemory memory;
     private final List<AutoCloseable> owned = new ArrayList<>();
@@ -87,6 +97,10 @@ final class StoreOptions implements AutoCloseable {
                 .setTargetFileSizeBase(FILE_BYTES)
                 // The same for all levels, so that files of sequential keys move down without being rewritten
                 .setCompressionType(type(memory.settings().compression()));
+        if (keyspace.size() == SizeClass.BULK && memory.settings().compression() == RocksDbSettings.Compression.ZSTD) {
+            options.setCompressionOptions(
+                    own(new CompressionOptions()).setLevel(ZSTD_LEVEL).setMaxDictBytes(DICTIONARY_BYTES));
+        }
         if (keyspace.size() == SizeClass.SMALL) {
             // The other keyspaces have ascending keys, so their files do not overlap, and the key ranges select the
             // file without a Bloom filter

@@ -49,6 +49,7 @@ public final class RecordingIndex implements Closeable {
     private final Map<ByteString, Long> lockLeases = new HashMap<>();
     private final Map<Integer, Integer> connections = new HashMap<>();
     private long lastRevision;
+    private long lastMicros;
 
     /** @param reader newly opened; the caller closes it */
     public RecordingIndex(RecordingReader reader) throws IOException {
@@ -61,6 +62,7 @@ public final class RecordingIndex implements Closeable {
         long position = firstPosition;
         for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
             add(entry, position);
+            lastMicros = Math.max(lastMicros, micros(entry));
             position = reader.position();
             progress.update(position);
         }
@@ -132,6 +134,20 @@ public final class RecordingIndex implements Closeable {
     /** Numbers the recorded connections without gaps. */
     int connection(int recorded) {
         return connections.getOrDefault(recorded, 0);
+    }
+
+    /** Returns when the replay acts on an entry; 0 if it does so at once. */
+    static long micros(Entry entry) {
+        if (entry instanceof Entry.Request request) {
+            return request.micros();
+        } else if (entry instanceof Entry.Close close) {
+            return close.micros();
+        }
+        return entry instanceof Entry.Change change ? change.micros() : 0;
+    }
+
+    long lastMicros() {
+        return lastMicros;
     }
 
     long lastRevision() {

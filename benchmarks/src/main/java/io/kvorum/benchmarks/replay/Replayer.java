@@ -66,11 +66,14 @@ final class Replayer implements Closeable {
 
     Tally run() throws IOException, InterruptedException {
         recording.rewind();
-        Progress progress = new Progress("Replaying", recording.reader.size());
+        long micros = 0;
+        boolean paced = recording.lastMicros() > 0 && Double.isFinite(pace.speed());
+        Progress progress = new Progress("Replaying", paced ? recording.lastMicros() : recording.reader.size());
         for (Entry entry = recording.reader.next();
                 entry != null && awaitTime(entry);
                 entry = recording.reader.next()) {
-            progress.update(recording.reader.position());
+            micros = Math.max(micros, RecordingIndex.micros(entry));
+            progress.update(paced ? micros : recording.reader.position());
             if (entry instanceof Entry.Change change) {
                 apply(change);
             } else {
@@ -103,12 +106,7 @@ final class Replayer implements Closeable {
 
     /** Waits until an entry is due. Returns false if the replay's time is over. */
     private boolean awaitTime(Entry entry) throws InterruptedException {
-        long micros = entry instanceof Entry.Request request
-                ? request.micros()
-                : entry instanceof Entry.Close close
-                        ? close.micros()
-                        : entry instanceof Entry.Change change ? change.micros() : 0;
-        double due = micros * 1e3 / pace.speed();
+        double due = RecordingIndex.micros(entry) * 1e3 / pace.speed();
         long elapsed = System.nanoTime() - begun;
         if (Math.max(due, (double) elapsed) > pace.secondsMax() * 1e9) {
             return false;

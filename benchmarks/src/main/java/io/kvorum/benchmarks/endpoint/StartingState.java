@@ -164,7 +164,8 @@ public final class StartingState {
             target.admin(
                     Methods.AUTH + "RoleAdd",
                     AuthRoleAddRequest.newBuilder().setName(name).build());
-            for (Permission permission : role.getKeyPermissionList()) {
+            // The role root reports a permission for all keys that cannot be granted.
+            for (Permission permission : name.equals("root") ? List.<Permission>of() : role.getKeyPermissionList()) {
                 target.admin(
                         Methods.AUTH + "RoleGrantPermission",
                         AuthRoleGrantPermissionRequest.newBuilder()

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.workload;
 
 import io.grpc.StatusRuntimeException;
+import io.kvorum.benchmarks.checker.CheckCommand;
 import io.kvorum.benchmarks.load.LibraryLogs;
 import io.kvorum.benchmarks.recorder.RecordCommand;
 import io.kvorum.benchmarks.replay.ReplayCommand;
@@ -15,7 +16,7 @@ import picocli.CommandLine.ScopeType;
         name = "workload",
         description =
                 "Records the traffic of an etcd or Kvorum, checks another server against it, and replays it as load.",
-        subcommands = {RecordCommand.class, ReplayCommand.class},
+        subcommands = {RecordCommand.class, CheckCommand.class, ReplayCommand.class},
         scope = ScopeType.INHERIT,
         exitCodeOnInvalidInput = WorkloadCommand.FAILED,
         exitCodeOnExecutionException = WorkloadCommand.FAILED)

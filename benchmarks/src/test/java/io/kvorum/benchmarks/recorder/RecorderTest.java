@@ -1,0 +1,251 @@
+package io.kvorum.benchmarks.recorder;
+
+import static io.kvorum.benchmarks.recorder.Proxied.call;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.StatusRuntimeException;
+import io.kvorum.api.etcdserverpb.AuthenticateResponse;
+import io.kvorum.benchmarks.endpoint.Endpoint;
+import io.kvorum.benchmarks.endpoint.EndpointOptions;
+import io.kvorum.benchmarks.recording.Completeness;
+import io.kvorum.benchmarks.recording.Entry;
+import io.kvorum.benchmarks.recording.Methods;
+import io.kvorum.benchmarks.recording.RecordingReader;
+import io.kvorum.benchmarks.recording.RecordingWriter;
+import io.kvorum.benchmarks.workload.WorkloadCommand;
+import io.kvorum.server.Kvorum;
+import io.kvorum.tck.certificate.IssuedCertificate;
+import io.kvorum.tck.certificate.TestAuthority;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@Timeout(300)
+final class RecorderTest {
+    private static final String VALUE = "v".repeat(1000);
+
+    @TempDir
+    private Path directory;
+
+    private static Kvorum.Builder member() {
+        return Kvorum.embedded().inMemory().setting("bcrypt-cost", "4");
+    }
+
+    private static void putMany(Proxied proxied) {
+        for (int i = 0; i < 30; i++) {
+            call(proxied.client, Methods.PUT, "key: 'k" + i + "' value: '" + VALUE + "'");
+        }
+        assertThat(proxied.direct.revision()).isEqualTo(31);
+    }
+
+    private static List<Entry> read(Path file, Completeness completeness) throws IOException {
+        try (RecordingReader reader = RecordingReader.open(file)) {
+            assertThat(reader.completeness()).isEqualTo(completeness);
+            List<Entry> entries = new ArrayList<>();
+            for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
+                entries.add(entry);
+            }
+            return entries;
+        }
+    }
+
+    @Test
+    void aFullDiskEndsTheRecordingButNotTheForwarding() throws Exception {
+        Path file = directory.resolve("full");
+        try (Kvorum member = member().port(0).start();
+                Proxied proxied = new Proxied(member.clientEndpoint(), new Disk(file, 10_000), 1 << 26)) {
+            putMany(proxied);
+            assertThat(proxied.warnings.take()).contains("incomplete", "No space left on device", "keeps forwarding");
+            call(proxied.client, Methods.PUT, "key: 'after'");
+            assertThat(proxied.recorder.finish()).isEqualTo(Completeness.WRITE_FAILED);
+        }
+        assertThat(read(file, Completeness.WRITE_FAILED)).hasAtLeastOneElementOfType(Entry.Request.class);
+    }
+
+    @Test
+    void aStalledDiskDelaysNoCall() throws Exception {
+        Path file = directory.resolve("slow");
+        Disk disk = new Disk(file, Long.MAX_VALUE);
+        try (Kvorum member = member().port(0).start();
+                Proxied proxied = new Proxied(member.clientEndpoint(), disk, 10_000)) {
+            disk.access.acquire();
+            putMany(proxied);
+            disk.access.release();
+            assertThat(proxied.recorder.finish()).isEqualTo(Completeness.OVERLOADED);
+            assertThat(proxied.warnings.take()).contains("could not keep up");
+        }
+        assertThat(read(file, Completeness.OVERLOADED)).hasAtLeastOneElementOfType(Entry.Request.class);
+        assertThat(Files.size(file)).isLessThan(15_000);
+    }
+
+    @Test
+    void passwordsTokensAndSnapshotsAreNotStored() throws Exception {
+        Path file = directory.resolve("secrets");
+        String token;
+        try (Kvorum member = member().port(0).start();
+                Proxied proxied = new Proxied(member.clientEndpoint(), file)) {
+            call(proxied.client, Methods.AUTH + "UserAdd", "name: 'root'");
+            proxied.client.admin(
+                    Methods.AUTH + "UserAdd",
+                    Proxied.request(Methods.AUTH + "UserAdd", "name: 'bob' hashedPassword: 'aG9yc2U='"));
+            call(proxied.client, Methods.AUTH + "UserGrantRole", "user: 'root' role: 'root'");
+            call(proxied.client, Methods.AUTH + "AuthEnable", "");
+            proxied.client.forgetTokens();
+            proxied.direct.forgetTokens();
+            token = ((AuthenticateResponse) call(proxied.client, Entry.ANONYMOUS, Methods.AUTHENTICATE, "name: 'root'"))
+                    .getToken();
+            call(proxied.client, Methods.SNAPSHOT, "");
+            call(proxied.client, Methods.PUT, "key: 'k'");
+            assertThat(proxied.recorder.finish()).isEqualTo(Completeness.COMPLETE);
+        }
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .doesNotContain(Proxied.PASSWORD, token, "aG9yc2U=", "$2a$");
+        assertThat(read(file, Completeness.COMPLETE))
+                .anyMatch(entry -> entry instanceof Entry.Open open
+                        && open.method().equals(Methods.PUT)
+                        && open.user().equals("root"))
+                .hasAtLeastOneElementOfType(Entry.Change.class);
+    }
+
+    @Test
+    @Tag("slow")
+    void theCommandRecordsWithMutualTlsUntilItIsTerminated() throws Exception {
+        TestAuthority authority = new TestAuthority("ca");
+        IssuedCertificate issued = authority.issue("member", "127.0.0.1");
+        Path ca = authority.own().writeCertificate(directory.resolve("ca.crt"));
+        Path certificate = issued.writeCertificate(directory.resolve("member.crt"));
+        Path key = issued.writeKey(directory.resolve("member.key"));
+        Path file = directory.resolve("tls");
+        try (Kvorum member = member().setting("listen-client-urls", "https://127.0.0.1:0")
+                .setting("advertise-client-urls", "https://127.0.0.1:0")
+                .setting("cert-file", certificate.toString())
+                .setting("key-file", key.toString())
+                .setting("trusted-ca-file", ca.toString())
+                .setting("client-cert-auth", "true")
+                .start()) {
+            List<String> record = List.of(
+                    "record",
+                    file.toString(),
+                    "--listen=127.0.0.1:0",
+                    "--endpoints=" + member.clientEndpoint(),
+                    "--cacert=" + ca,
+                    "--cert=" + certificate,
+                    "--key=" + key);
+            StringWriter refusal = new StringWriter();
+            assertThat(WorkloadCommand.commandLine()
+                            .setErr(new PrintWriter(refusal))
+                            .execute(record.toArray(String[]::new)))
+                    .isEqualTo(3);
+            assertThat(refusal.toString()).contains("require client certificates");
+
+            List<String> command = new ArrayList<>(List.of(
+                    ProcessHandle.current().info().command().orElseThrow(),
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    WorkloadCommand.class.getName()));
+            command.addAll(record);
+            command.addAll(List.of("--listen-cacert=" + ca, "--listen-cert=" + certificate, "--listen-key=" + key));
+            Process proxy = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            try (BufferedReader output = proxy.inputReader(StandardCharsets.UTF_8)) {
+                String url = "--endpoints=https://" + output.readLine().replaceAll(".* at (\\S+),.*", "$1");
+                try (Endpoint anonymous = CommandLine.populateCommand(new EndpointOptions(), url, "--cacert=" + ca)
+                                .connect(1);
+                        Endpoint client = CommandLine.populateCommand(
+                                        new EndpointOptions(),
+                                        url,
+                                        "--cacert=" + ca,
+                                        "--cert=" + certificate,
+                                        "--key=" + key)
+                                .connect(1)) {
+                    assertThatThrownBy(anonymous::revision).isInstanceOf(StatusRuntimeException.class);
+                    call(client, Methods.PUT, "key: 'k'");
+                }
+                proxy.toHandle().destroy();
+                assertThat(proxy.waitFor()).isZero();
+            } finally {
+                proxy.destroyForcibly();
+            }
+        }
+        assertThat(read(file, Completeness.COMPLETE)).hasAtLeastOneElementOfType(Entry.Change.class);
+    }
+
+    /** A file on a disk that can fill up or stall. */
+    private static final class Disk implements SeekableByteChannel {
+        final Semaphore access = new Semaphore(1);
+        private final FileChannel file;
+        private final long capacity;
+
+        Disk(Path path, long capacity) throws IOException {
+            file = RecordingWriter.createFile(path);
+            this.capacity = capacity;
+        }
+
+        @Override
+        public int write(ByteBuffer bytes) throws IOException {
+            access.acquireUninterruptibly();
+            access.release();
+            int fitting = (int) Math.min(bytes.remaining(), capacity - file.position());
+            if (fitting == 0) {
+                throw new IOException("No space left on device");
+            }
+            int written = file.write(bytes.slice(bytes.position(), fitting));
+            bytes.position(bytes.position() + written);
+            return written;
+        }
+
+        @Override
+        public int read(ByteBuffer bytes) throws IOException {
+            return file.read(bytes);
+        }
+
+        @Override
+        public long position() throws IOException {
+            return file.position();
+        }
+
+        @Override
+        public SeekableByteChannel position(long position) throws IOException {
+            file.position(position);
+            return this;
+        }
+
+        @Override
+        public long size() throws IOException {
+            return file.size();
+        }
+
+        @Override
+        public SeekableByteChannel truncate(long size) throws IOException {
+            file.truncate(size);
+            return this;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return file.isOpen();
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+}

@@ -61,7 +61,7 @@ nav:
       - postgresql.md
       - troubleshooting.md
       - Monitoring: [monitoring/README.md, monitoring/etcd-rules.md]
-  - Migration: [migration.md, compatibility.md]
+  - Migration: [workloads.md, migration.md, compatibility.md]
   - Extending:
       - Plug-ins:
           - plugins/README.md

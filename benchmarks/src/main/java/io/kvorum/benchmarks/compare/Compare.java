@@ -200,6 +200,19 @@ final class Compare implements Callable<Integer> {
     private List<Long> storeKeys = List.of(1_000_000L);
 
     @Option(
+            names = "--leases",
+            description =
+                    "Leases that are due together in lease-expiry and lease-renewal, and that are renewed in the latter"
+                            + " (default: ${DEFAULT-VALUE}).")
+    private long leases = 100_000;
+
+    @Option(
+            names = "--expiry-seconds",
+            description =
+                    "Time after which those workloads count the leases that are left (default: ${DEFAULT-VALUE}).")
+    private double expirySeconds = 60;
+
+    @Option(
             names = "--plots",
             paramLabel = "FILE.svg",
             description =
@@ -297,6 +310,7 @@ final class Compare implements Callable<Integer> {
         require(
                 failoverRounds > 0 || (!freeze && failoverPlot == null),
                 "--freeze and --failover-plot need --failover");
+        require(leases > 0 && expirySeconds > 0, "--leases and --expiry-seconds must be positive");
         require(scale > 0, "--scale must be positive");
         require(settled.isEmpty() || etcdBenchmark != null, "--settled needs --etcd-benchmark");
         for (String name : tenfold) {
@@ -336,6 +350,8 @@ final class Compare implements Callable<Integer> {
                 etcdBenchmark == null ? new LoadGenerator.BuiltIn(keys) : new EtcdBenchmark(etcdBenchmark, keys);
         List<Trial> all = new ArrayList<>(List.of(new FirstMinutes(generator, scenarios, scale)));
         all.addAll(Trial.all(keys, warmup, storeKeys, seconds));
+        all.add(new LeaseExpiry(leases, expirySeconds));
+        all.add(new RenewingLeases(leases, expirySeconds));
         return all;
     }
 

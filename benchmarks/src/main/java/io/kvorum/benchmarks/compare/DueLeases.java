@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 record DueLeases(MeasuredServer server, LeasedKeys keys, long dueNanoseconds) {
     private static final Workload PILOT = Workload.puts(LeasedKeys.CLIENTS, LeasedKeys.CONNECTIONS, 1_000);
+    private static final int PILOT_SECONDS_MAX = 120;
     private static final int PUTS_PER_SECOND = 200;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -32,8 +33,10 @@ record DueLeases(MeasuredServer server, LeasedKeys keys, long dueNanoseconds) {
 
     /** Grants the leases. Their TTLs end at a time that leaves room for all grants, judging by the server's put rate. */
     static DueLeases grant(MeasuredServer server, long count) throws InterruptedException {
-        server.drive(PILOT, Math.max(1_000, count / 5), 8);
-        double rate = server.drive(PILOT, Math.max(1_000, count / 10), 2).rate();
+        // The first run warms the server up. Its rate would put the deadline far into the future.
+        long pilotPuts = Math.max(5_000, count / 8);
+        server.drive(PILOT, pilotPuts, PILOT_SECONDS_MAX);
+        double rate = server.drive(PILOT, pilotPuts, PILOT_SECONDS_MAX).rate();
         long due = System.nanoTime() + (long) ((3 + 2 * count / rate) * 1e9);
         LeasedKeys keys = LeasedKeys.unique(count);
         try (LoadConnections connections = server.connectToLeader(LeasedKeys.CONNECTIONS)) {

@@ -35,6 +35,9 @@ public enum Figure {
     STORAGE_DISK("storage on disk MiB", 0),
     LOG_DISK("log on disk MiB", 0),
     WRITTEN("bytes written per byte", 2),
+    LEASES_LEFT("leases left", 0),
+    LEASES_LOST("renewed leases lost", 0),
+    ELECTIONS("elections", 0),
     FAILURES("failures", 0),
     OTHER_RESULTS("calls that ended differently", 0),
     STOLEN("stolen %", 0),
@@ -58,7 +61,8 @@ public enum Figure {
 
     /** Whether one server's figure divided by another's says something of them. */
     boolean isComparable() {
-        return this != FAILURES && this != OTHER_RESULTS && this != STOLEN && this != OTHERS;
+        return !List.of(LEASES_LEFT, LEASES_LOST, ELECTIONS, FAILURES, OTHER_RESULTS, STOLEN, OTHERS)
+                .contains(this);
     }
 
     boolean higherIsBetter() {

@@ -1,0 +1,78 @@
+package io.kvorum.benchmarks.compare;
+
+import io.kvorum.benchmarks.load.BlockingClient;
+import io.kvorum.benchmarks.load.LeaseRenewer;
+import io.kvorum.benchmarks.load.LeasedKeys;
+import io.kvorum.benchmarks.load.LoadConnections;
+import io.kvorum.benchmarks.server.MeasuredMember;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Counts the leases that are lost although their clients renew them. The leader is killed during a mass expiry, then all members are
+ * killed, and then a second mass expiry is measured.
+ *
+ * @param leases the number of renewed leases, and of due ones in each expiry
+ * @param secondsMax after which the remaining leases of the second expiry are counted instead
+ */
+record RenewingLeases(long leases, double secondsMax) implements Trial {
+    private static final long TTL_SECONDS = 30;
+
+    @Override
+    public String name() {
+        return "lease-renewal";
+    }
+
+    @Override
+    public int membersMin() {
+        return 3;
+    }
+
+    @Override
+    public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
+        try (MeasuredServer server = command.start()) {
+            return List.of(new Result(name(), server.supervise(() -> measure(server))));
+        }
+    }
+
+    private Map<Figure, Double> measure(MeasuredServer server) throws InterruptedException {
+        LeasedKeys renewed = LeasedKeys.unique(leases);
+        try (LoadConnections connections = server.connectToLeader(LeasedKeys.CONNECTIONS)) {
+            renewed.grant(connections, () -> TTL_SECONDS);
+        }
+        LeaseRenewer renewer = new LeaseRenewer(
+                server.members().stream().map(MeasuredMember::address).toList(), renewed, TTL_SECONDS);
+        try (renewer) {
+            try (LoadConnections connections = server.connectToLeader(1)) {
+                renewed.attach(connections);
+            }
+            DueLeases.grant(server, leases).awaitDue();
+            TimeUnit.SECONDS.sleep(1);
+            server.secondsToRestart(server.awaitLeader(), true);
+            restartAll(server);
+            long unrenewedWouldExpire = System.nanoTime() + TimeUnit.SECONDS.toNanos(TTL_SECONDS + 5);
+
+            Map<Figure, Double> figures =
+                    LeaseExpiry.figures(DueLeases.grant(server, leases).awaitExpiry(secondsMax));
+            TimeUnit.NANOSECONDS.sleep(unrenewedWouldExpire - System.nanoTime());
+            try (LoadConnections reader = server.connectToLeader(1)) {
+                long kept = renewed.countExisting(new BlockingClient(reader.of(0), 60));
+                figures.put(Figure.LEASES_LOST, (double) (leases - kept));
+            }
+            return figures;
+        }
+    }
+
+    private static void restartAll(MeasuredServer server) throws InterruptedException {
+        server.members().forEach(MeasuredMember::kill);
+        for (MeasuredMember member : server.members()) {
+            member.awaitEnd();
+            member.start();
+        }
+        server.members().forEach(server::awaitRead);
+    }
+}

@@ -234,6 +234,7 @@ final class Population {
         }
         for (SimulatedLeaseHolder holder : holders) {
             coverage.add("leases that expired", holder.histories().size());
+            coverage.add("leases granted in bursts", holder.crowdLeases());
             coverage.add("renewals of leases", holder.renewals());
         }
         repeaters.forEach(repeater -> coverage.add("writes that were sent again", repeater.repetitions()));

@@ -33,6 +33,7 @@ public final class SimulatedLeaseHolder {
     private final SimulatedUser user;
     private final String name;
     private final RandomGenerator random;
+    private final LeaseCrowd crowd;
     private final List<Tenure> tenures = new ArrayList<>();
     private final Set<String> attempted = new LinkedHashSet<>();
     private int count;
@@ -44,6 +45,7 @@ public final class SimulatedLeaseHolder {
         this.user = user;
         this.name = name;
         this.random = simulation.random("lease holder " + name);
+        this.crowd = new LeaseCrowd(user, simulation.random("lease crowd " + name));
     }
 
     /** Begins a new lease, whatever became of the last one. */
@@ -53,6 +55,7 @@ public final class SimulatedLeaseHolder {
         }
         SimulatedNode node = fleet.nodes().get(random.nextInt(fleet.nodes().size()));
         if (node.isServing()) {
+            crowd.grantBurst(node);
             new Tenure("lease-" + name + "-" + count++).begin(node);
         }
         simulation.after(Duration.ofMillis(1_000 + random.nextInt(3_000)), this::start);
@@ -83,6 +86,11 @@ public final class SimulatedLeaseHolder {
     /** Every value it tried to write. */
     public Set<String> attempted() {
         return attempted;
+    }
+
+    /** Number of leases without keys that it was granted beside the checked ones. */
+    public long crowdLeases() {
+        return crowd.granted();
     }
 
     /** Number of renewals that succeeded. */
@@ -156,11 +164,14 @@ public final class SimulatedLeaseHolder {
             long asked = simulation.nanoseconds();
             KeepAliveStream stream =
                     node.services().find(Lease.class).orElseThrow().keepAlive(context, new RenewalSink(asked));
+            crowd.sample()
+                    .forEach(other -> stream.request(
+                            LeaseKeepAliveRequest.newBuilder().setID(other).build()));
             stream.request(LeaseKeepAliveRequest.newBuilder().setID(id).build());
             stream.halfClose();
         }
 
-        /** Takes one answer. */
+        /** Takes the response for this lease. */
         private final class RenewalSink implements EagerSink<LeaseKeepAliveResponse> {
             private final long asked;
 
@@ -170,7 +181,7 @@ public final class SimulatedLeaseHolder {
 
             @Override
             public boolean offer(LeaseKeepAliveResponse answer) {
-                if (answer.getTTL() > 0) {
+                if (answer.getID() == id && answer.getTTL() > 0) {
                     renewedAt.add(asked);
                 }
                 return true;

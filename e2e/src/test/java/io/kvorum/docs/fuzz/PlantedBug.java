@@ -14,11 +14,11 @@ import java.util.Map;
  * @param seed the first seed that finds it, where CI starts in order to save time
  */
 record PlantedBug(String rule, int seed, Mutant mutant) {
-    static final PlantedBug LAZY_SNAPSHOT = sqlite("STO-5", 1, "a snapshot begins at its first read")
+    static final PlantedBug LAZY_SNAPSHOT = sqlite("STO-5", 2, "a snapshot begins at its first read")
             .edit("Reader", "return Database.number(connection, \"SELECT generation FROM state\");", "return 0;");
 
     static final List<PlantedBug> ALL = List.of(
-            sqlite("STO-1", 1, "a batch commits every 1,000 rows").edit("RowTable", "change.executeUpdate();", """
+            sqlite("STO-1", 3, "a batch commits every 1,000 rows").edit("RowTable", "change.executeUpdate();", """
                     change.executeUpdate();
                     if (i % 1_000 == 999) Database.execute(connection, "COMMIT; BEGIN IMMEDIATE");"""),
             LAZY_SNAPSHOT,
@@ -45,7 +45,7 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
                                 }
                             }
                             private Reader borrowReader() {"""),
-            sqlite("STO-6", 1, "an install does not clear the row cache")
+            sqlite("STO-6", 2, "an install does not clear the row cache")
                     .edit(
                             "SqliteStorage",
                             "private long generation;",
@@ -63,12 +63,12 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
                                 return cache.computeIfAbsent(java.util.List.of(keyspace, key), row -> read(keyspace, key));
                             }
                             Bytes read(Keyspace keyspace, Bytes key) {"""),
-            sqlite("STO-6", 1, "the rows of a load before a crash join the next load")
+            sqlite("STO-6", 3, "the rows of a load before a crash join the next load")
                     .edit(
                             "SqliteStorage",
                             "while (dead.next()) {",
                             "while (dead.next() && dead.getLong(1) < generation) {"),
-            sqlite("STO-6", 1, "an install deletes the old rows in a transaction of its own")
+            sqlite("STO-6", 3, "an install deletes the old rows in a transaction of its own")
                     .edit("SqliteStorage", "database.write(connection -> Database.execute(", """
                             database.write(old -> Database.execute(old, "DELETE FROM rows WHERE generation = " + generation));
                             database.sync();
@@ -91,7 +91,7 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
                             "SingleFileLog",
                             "positions.add(end);",
                             "positions.add(end); if (positions.size() > 8_192) positions.remove(0);"),
-            log("WAL-5", 1, "the mark of synced records is written before the record")
+            log("WAL-5", 3, "the mark of synced records is written before the record")
                     .edit("RecordFile", "records.write(record, position);", """
                             synced.write(ByteBuffer.allocate(Long.BYTES).putLong(0, lsn), 0);
                             records.write(record, position);"""),

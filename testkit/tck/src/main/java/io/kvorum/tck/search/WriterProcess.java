@@ -63,6 +63,7 @@ final class WriterProcess implements AutoCloseable {
                 }
             }
             output.append(new String(Files.readAllBytes(folder.resolve("errors")), StandardCharsets.UTF_8));
+            output.append("exit status ").append(jvm.onExit().join().exitValue());
         } catch (IOException | RuntimeException failure) {
             output.append(failure);
         }

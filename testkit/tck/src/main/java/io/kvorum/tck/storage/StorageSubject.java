@@ -90,8 +90,8 @@ final class StorageSubject implements Subject<StorageStep> {
             session.openAt(directory);
             List<StorageRow> found = session.rows();
             recoverable.require(found, probe);
-            // What the kill left behind must not disturb later work. Small states show that at less cost.
-            if (found.size() < 1_000) {
+            // What the kill left behind must not disturb later work. For batches, small states show that at less cost.
+            if (found.size() < 1_000 || recoverable.operationRule() != null) {
                 checkLaterWork(session, found, recoverable.operationRule() != null);
             }
         }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a service on a real member with authentication enabled. The kit sits between the two, to see the mistakes that a member hides. */
@@ -42,7 +43,7 @@ final class MemberHost extends ServiceUnderTest {
     MemberHost(ServiceFactory factory, Config config, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.merge("services", NAME, (others, own) -> others + "," + own);
-        member = new InMemoryMember(new Plugin(factory, config), all);
+        member = new InMemoryMember(new Plugin(given -> factory.create(config, given)), all);
     }
 
     /** Adds the users, and runs the author's preparation. */
@@ -106,13 +107,12 @@ final class MemberHost extends ServiceUnderTest {
                 .isEmpty();
     }
 
+    /** Has its own name and no settings, because the test has configured the service. */
     private final class Plugin implements KvorumPlugin, ServiceFactory {
-        private final ServiceFactory factory;
-        private final Config config;
+        private final Function<ServiceContext, Service> configured;
 
-        Plugin(ServiceFactory factory, Config config) {
-            this.factory = factory;
-            this.config = config;
+        Plugin(Function<ServiceContext, Service> configured) {
+            this.configured = configured;
         }
 
         @Override
@@ -134,7 +134,7 @@ final class MemberHost extends ServiceUnderTest {
         public Service create(Config unused, ServiceContext given) {
             ObservedContext observed = new ObservedContext(given, MemberHost.this);
             context = observed;
-            service = factory.create(config, observed);
+            service = configured.apply(observed);
             rpcs = service().rpcs();
             return new ObservedService();
         }

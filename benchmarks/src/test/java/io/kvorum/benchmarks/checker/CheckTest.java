@@ -117,6 +117,7 @@ final class CheckTest {
     }
 
     @Test
+    @Tag("slow")
     void applicationsOnKvorumCheckAsEqualAndLeaveNoSecrets() throws Exception {
         Path file = directory.resolve("applications");
         try (Kvorum member = member()) {

@@ -22,7 +22,7 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
                     change.executeUpdate();
                     if (i % 1_000 == 999) Database.execute(connection, "COMMIT; BEGIN IMMEDIATE");"""),
             LAZY_SNAPSHOT,
-            sqlite("STO-3", 1, "JDBC batches run all deletions after all puts")
+            sqlite("STO-3", 3, "JDBC batches run all deletions after all puts")
                     .edit(
                             "RowTable",
                             "change.executeUpdate();\n            }",
@@ -95,7 +95,7 @@ record PlantedBug(String rule, int seed, Mutant mutant) {
                     .edit("RecordFile", "records.write(record, position);", """
                             synced.write(ByteBuffer.allocate(Long.BYTES).putLong(0, lsn), 0);
                             records.write(record, position);"""),
-            log("WAL-9", 1, "a release moves firstLsn to the next multiple of 1,024")
+            log("WAL-9", 8, "a release moves firstLsn to the next multiple of 1,024")
                     .edit(
                             "SingleFileLog",
                             "public void releaseBefore(long lsn) {",

@@ -8,12 +8,12 @@ import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.RecordingWriter;
+import io.kvorum.spi.volume.VolumeFile;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -94,13 +94,13 @@ public final class RecordCommand implements Callable<Integer> {
     }
 
     private Recorder start(Endpoint server, NettyServerBuilder listener) throws IOException {
-        FileChannel channel = RecordingWriter.createFile(file);
+        VolumeFile created = RecordingWriter.createFile(file);
         try {
             String userWithoutToken = source.hasCertificate() ? Entry.ADMINISTRATOR : Entry.ANONYMOUS;
             long queueBytes = Math.min(QUEUE_BYTES, Runtime.getRuntime().maxMemory() / 4);
-            return new Recorder(server, listener, channel, userWithoutToken, queueBytes, System.err::println);
+            return new Recorder(server, listener, created, userWithoutToken, queueBytes, System.err::println);
         } catch (IOException | RuntimeException failure) {
-            channel.close();
+            created.close();
             Files.delete(file);
             if (failure instanceof IOException) {
                 throw new IOException("cannot start recording to " + file + ": " + failure.getMessage(), failure);

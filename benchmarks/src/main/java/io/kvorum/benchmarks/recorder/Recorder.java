@@ -14,8 +14,8 @@ import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingWriter;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
-import java.nio.channels.SeekableByteChannel;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +46,7 @@ public final class Recorder implements AutoCloseable {
     public Recorder(
             Endpoint source,
             NettyServerBuilder listener,
-            SeekableByteChannel file,
+            VolumeFile file,
             String userWithoutToken,
             long queueBytes,
             Consumer<String> warnings)

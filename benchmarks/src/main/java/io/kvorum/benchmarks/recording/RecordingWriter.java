@@ -1,34 +1,28 @@
 package io.kvorum.benchmarks.recording;
 
-import com.google.protobuf.Message;
-import io.grpc.Status;
-import java.io.BufferedOutputStream;
+import io.kvorum.spi.volume.Volume;
+import io.kvorum.spi.volume.VolumeFile;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
 /** Writes a recording. The file is marked as unfinished until {@link #finish} is called. Not thread-safe. */
 public final class RecordingWriter implements Closeable {
-    private final SeekableByteChannel file;
-    private final OutputStream out;
-    private long calls;
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final VolumeFile file;
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    private long position;
 
     /** Writes to an empty file, which is closed with this writer. */
-    public RecordingWriter(SeekableByteChannel file, Entry.Start start) throws IOException {
+    public RecordingWriter(VolumeFile file, Entry.Start start) throws IOException {
         this.file = file;
-        out = new BufferedOutputStream(Channels.newOutputStream(file), 1 << 16);
-        out.write(Format.header(Completeness.UNFINISHED, 0).array());
+        buffer.write(Format.header(Completeness.UNFINISHED, 0).array());
         append(start);
     }
 
@@ -37,15 +31,9 @@ public final class RecordingWriter implements Closeable {
     }
 
     /** Creates a file that only its owner can read. Never replaces a file. */
-    public static FileChannel createFile(Path path) throws IOException {
-        Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    public static VolumeFile createFile(Path path) throws IOException {
         try {
-            return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-                    ? FileChannel.open(
-                            path,
-                            options,
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
-                    : FileChannel.open(path, options);
+            return Volume.local().open(path, Volume.Mode.CREATE_NEW);
         } catch (FileAlreadyExistsException exists) {
             throw new RecordingException(path + " already exists; delete it or choose another name");
         } catch (NoSuchFileException | AccessDeniedException unusable) {
@@ -57,37 +45,27 @@ public final class RecordingWriter implements Closeable {
         byte[] bytes = Format.encode(entry);
         ByteBuffer frame = ByteBuffer.allocate(Format.FRAME_BYTES).putInt(bytes.length);
         frame.putInt(Format.checksum(frame.array(), Integer.BYTES)).putInt(Format.checksum(bytes, bytes.length));
-        out.write(frame.array());
-        out.write(bytes);
-    }
-
-    /** Appends a successful call whose timing and response are unknown. It numbers the calls, so do not append others. */
-    public void appendCall(String method, Message request) throws IOException {
-        long call = ++calls;
-        append(new Entry.Open(call, 0, 0, Entry.ADMINISTRATOR, method));
-        append(new Entry.Request(call, 0, request.toByteString()));
-        append(new Entry.Close(call, 0, Status.Code.OK, ""));
+        buffer.write(frame.array());
+        buffer.write(bytes);
+        if (buffer.size() >= BUFFER_BYTES) {
+            flush();
+        }
     }
 
     public void flush() throws IOException {
-        out.flush();
+        file.write(ByteBuffer.wrap(buffer.toByteArray()), position);
+        position += buffer.size();
+        buffer.reset();
     }
 
     /** Ends the recording. After a failed write, pass {@link Completeness#WRITE_FAILED}, which needs no disk space. */
     public void finish(Completeness completeness) throws IOException {
         if (completeness != Completeness.WRITE_FAILED) {
             flush();
-            sync();
+            file.sync();
         }
-        ByteBuffer header = Format.header(completeness, file.size());
-        Channels.newOutputStream(file.position(0)).write(header.array());
-        sync();
-    }
-
-    private void sync() throws IOException {
-        if (file instanceof FileChannel channel) {
-            channel.force(false);
-        }
+        file.write(Format.header(completeness, file.length()), 0);
+        file.sync();
     }
 
     @Override

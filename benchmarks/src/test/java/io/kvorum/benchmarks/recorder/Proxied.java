@@ -9,9 +9,9 @@ import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingWriter;
+import io.kvorum.spi.volume.VolumeFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,7 +31,7 @@ public final class Proxied implements AutoCloseable {
         this(url, RecordingWriter.createFile(file), 1 << 26);
     }
 
-    Proxied(String url, SeekableByteChannel file, long queueBytes) throws IOException {
+    Proxied(String url, VolumeFile file, long queueBytes) throws IOException {
         direct = connect(url);
         NettyServerBuilder listener = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0));
         recorder = new Recorder(direct, listener, file, Entry.ANONYMOUS, queueBytes, warnings::add);

@@ -15,6 +15,7 @@ import io.kvorum.benchmarks.recording.RecordingReader;
 import io.kvorum.benchmarks.recording.RecordingWriter;
 import io.kvorum.benchmarks.workload.WorkloadCommand;
 import io.kvorum.server.Kvorum;
+import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import java.io.BufferedReader;
@@ -22,8 +23,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,9 +187,9 @@ final class RecorderTest {
     }
 
     /** A file on a disk that can fill up or stall. */
-    private static final class Disk implements SeekableByteChannel {
+    private static final class Disk implements VolumeFile {
         final Semaphore access = new Semaphore(1);
-        private final FileChannel file;
+        private final VolumeFile file;
         private final long capacity;
 
         Disk(Path path, long capacity) throws IOException {
@@ -199,48 +198,34 @@ final class RecorderTest {
         }
 
         @Override
-        public int write(ByteBuffer bytes) throws IOException {
+        public void write(ByteBuffer bytes, long position) throws IOException {
             access.acquireUninterruptibly();
             access.release();
-            int fitting = (int) Math.min(bytes.remaining(), capacity - file.position());
-            if (fitting == 0) {
+            int fitting = (int) Math.min(bytes.remaining(), capacity - position);
+            file.write(bytes.slice(bytes.position(), fitting), position);
+            if (fitting < bytes.remaining()) {
                 throw new IOException("No space left on device");
             }
-            int written = file.write(bytes.slice(bytes.position(), fitting));
-            bytes.position(bytes.position() + written);
-            return written;
         }
 
         @Override
-        public int read(ByteBuffer bytes) throws IOException {
-            return file.read(bytes);
+        public boolean read(ByteBuffer bytes, long position) throws IOException {
+            return file.read(bytes, position);
         }
 
         @Override
-        public long position() throws IOException {
-            return file.position();
+        public long length() throws IOException {
+            return file.length();
         }
 
         @Override
-        public SeekableByteChannel position(long position) throws IOException {
-            file.position(position);
-            return this;
+        public void truncate(long length) throws IOException {
+            file.truncate(length);
         }
 
         @Override
-        public long size() throws IOException {
-            return file.size();
-        }
-
-        @Override
-        public SeekableByteChannel truncate(long size) throws IOException {
-            file.truncate(size);
-            return this;
-        }
-
-        @Override
-        public boolean isOpen() {
-            return file.isOpen();
+        public void sync() throws IOException {
+            file.sync();
         }
 
         @Override

@@ -36,8 +36,9 @@ final class Shrinker<S extends Step<S>> {
     }
 
     void shrink() {
-        if (scenario.kills()) {
-            accept(new Scenario<>(scenario.steps(), true, false));
+        // A kill may only have shown wrong rows that a later step overwrites, so each prefix is tried without kills.
+        for (int n = 1; scenario.kills() && n <= scenario.steps().size(); n++) {
+            accept(new Scenario<>(List.copyOf(scenario.steps().subList(0, n)), true, false));
         }
         simplify(0); // the first step is the largest, so this makes all other trials cheaper
         Scenario<S> before;

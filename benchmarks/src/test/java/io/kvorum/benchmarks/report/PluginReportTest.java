@@ -117,8 +117,8 @@ final class PluginReportTest {
     @Test
     void anInheritedPropertyCountsForTheClassThatRanIt() throws IOException {
         String results = PASSED.replaceFirst(
-                "'[^']*' name='required_sto2_random",
-                "'io.kvorum.tck.storage.StorageBackendContract' name='required sto2 random");
+                "'[^']*' name='required_sto2_theSearch",
+                "'io.kvorum.tck.storage.StorageBackendContract' name='required sto2 theSearch");
         assertThat(results).isNotEqualTo(PASSED);
         assertThat(report(results, MINE, "--checks=rules")).isZero();
     }

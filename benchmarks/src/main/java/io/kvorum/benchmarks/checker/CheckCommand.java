@@ -4,6 +4,7 @@ import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.endpoint.RevisionMap;
 import io.kvorum.benchmarks.endpoint.StartingState;
+import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingReader;
@@ -108,7 +109,7 @@ public final class CheckCommand implements Callable<Integer> {
                 true,
                 entry -> entry instanceof Entry.Lease lease ? new Entry.Lease(lease.id(), Leases.TTL_SECONDS) : entry);
         state.loadUsers(server, UnaryOperator.identity());
-        String problem = reader.completeness().problem();
+        String problem = (tally.revisionWentBack ? Completeness.REVISION_WENT_BACK : reader.completeness()).problem();
         try (Checker checker = new Checker(reader, server, map, tally, timeout)) {
             try {
                 if (!checker.run(steps) && problem.isEmpty()) {

@@ -74,7 +74,9 @@ final class Schedule {
 
     private void readAll() throws IOException {
         Progress progress = new Progress("Reading the recording", reader.size());
-        for (position = reader.position(); position < reader.size(); progress.update(position)) {
+        for (position = reader.position();
+                position < reader.size() && !tally.revisionWentBack;
+                progress.update(position)) {
             reader.seek(position);
             Entry entry = reader.next();
             long next = reader.position();
@@ -243,6 +245,10 @@ final class Schedule {
         } else if (exchange.isPossibleWrite()) {
             steps.add(new Step(revision, Step.Kind.POSSIBLE_WRITE, order, exchange, 0));
         } else if (Messages.parts(response).anyMatch(Schedule::wrote)) {
+            if (revision <= pending.revision()) {
+                tally.revisionWentBack = true;
+                return;
+            }
             kind = Step.Kind.WRITE;
         }
         steps.add(new Step(revision, kind, order, exchange, 0));

@@ -13,6 +13,9 @@ final class Tally {
     long responses;
     long events;
 
+    /** Whether the check leaves out the end of the recording, because the recorded server reused a revision there. */
+    boolean revisionWentBack;
+
     private final Map<String, Long> skipped = new TreeMap<>();
 
     void skip(String reason) {

@@ -172,7 +172,17 @@ public final class Endpoint implements AutoCloseable {
                 .setRangeEnd(ALL_KEYS)
                 .setCountOnly(true)
                 .build();
-        refuse(((RangeResponse) admin(Methods.RANGE, all)).getCount(), "keys");
+        try {
+            refuse(((RangeResponse) admin(Methods.RANGE, all)).getCount(), "keys");
+        } catch (StatusRuntimeException failure) {
+            if (String.valueOf(failure.getMessage()).contains("user name is empty")) {
+                throw new IllegalStateException(
+                        "the target requires a login, perhaps because an earlier check or replay left its users there;"
+                                + " start a server with an empty data directory, or give --user with the right password",
+                        failure);
+            }
+            throw failure;
+        }
         refuse(
                 ((LeaseLeasesResponse) admin(Methods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
                         .getLeasesCount(),

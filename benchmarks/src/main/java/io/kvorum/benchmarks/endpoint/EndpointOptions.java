@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** The command-line options for connecting to a running server. */
@@ -23,6 +24,7 @@ public final class EndpointOptions {
             names = "--endpoints",
             split = ",",
             paramLabel = "URL",
+            converter = UrlConverter.class,
             description = "The client URLs of a running etcd or Kvorum.")
     private List<URI> urls = List.of();
 
@@ -43,6 +45,14 @@ public final class EndpointOptions {
             paramLabel = "NAME[:PASSWORD]",
             description = "Logs in as this user. The password may be in " + PASSWORD_VARIABLE + " instead.")
     private @Nullable String user;
+
+    /** Takes {@code HOST:PORT} for an http URL, as etcdctl does. */
+    static final class UrlConverter implements ITypeConverter<URI> {
+        @Override
+        public URI convert(String text) {
+            return URI.create(text.contains("://") ? text : "http://" + text);
+        }
+    }
 
     public List<URI> urls() {
         return urls;

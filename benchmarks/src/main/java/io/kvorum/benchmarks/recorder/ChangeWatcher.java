@@ -35,7 +35,7 @@ final class ChangeWatcher {
     /** Waits for the changes up to the server's current revision, and returns whether they have arrived. */
     boolean catchUp() throws InterruptedException {
         try {
-            lastNeeded = source.revision();
+            lastNeeded = serverRevision();
         } catch (StatusRuntimeException unknown) {
             // The server has stopped, or now requires a login.
             return watching;
@@ -47,8 +47,11 @@ final class ChangeWatcher {
     private void run() {
         try {
             while (isNeeded()) {
-                try (ResponseStream stream = ResponseStream.watchAll(source, revision + 1)) {
-                    follow(stream);
+                try {
+                    serverRevision();
+                    try (ResponseStream stream = ResponseStream.watchAll(source, revision + 1)) {
+                        follow(stream);
+                    }
                 } catch (StatusRuntimeException failure) {
                     watching = false;
                 }
@@ -61,6 +64,16 @@ final class ChangeWatcher {
         } catch (InterruptedException stopped) {
             watching = false;
         }
+    }
+
+    /** Ends the recording if the server has lost revisions, because it will use their numbers again. */
+    private long serverRevision() {
+        long seen = revision;
+        long current = source.revision();
+        if (current < seen) {
+            entries.end(Completeness.REVISION_WENT_BACK);
+        }
+        return current;
     }
 
     private boolean isNeeded() {

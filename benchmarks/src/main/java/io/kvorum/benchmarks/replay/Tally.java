@@ -119,6 +119,10 @@ final class Tally {
                         "Watch events: %,d of the recorded %,d; streams: %,d; keep-alives: %,d%n",
                         events, recordedEvents, streams, keepAlives)
                 + format("Calls that cannot be replayed: %,d%n", skipped)
+                + (different == 0 && events >= recordedEvents
+                        ? ""
+                        : format("Reads and events from before the starting state cannot match;"
+                                + " 'workload check' tells them from real differences%n"))
                 + (failed == 0 ? "" : format("First failed call: %s%n", firstFailure));
     }
 

@@ -42,8 +42,8 @@ public final class Recordings {
         } catch (ComponentException | RecordingException unusable) {
             throw new RecordingException(String.valueOf(unusable.getMessage()));
         } catch (InvalidImageException unusable) {
-            throw new RecordingException(
-                    location + " is neither a recording nor an intact backup: " + unusable.getMessage());
+            throw new RecordingException(location + " is neither a recording nor an intact backup: "
+                    + unusable.getMessage() + "; copy or save it again");
         } catch (IOException failure) {
             throw new RecordingException("cannot convert " + location + " to a recording in " + workspace.getParent()
                     + ": " + ArchiveException.describe(failure));

@@ -29,6 +29,7 @@ import io.kvorum.benchmarks.recording.Entry;
 import io.kvorum.benchmarks.recording.Methods;
 import io.kvorum.benchmarks.recording.RecordingReader;
 import io.kvorum.benchmarks.recording.RecordingWriter;
+import io.kvorum.benchmarks.replay.ScriptedRecording;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.workload.WorkloadCommand;
@@ -160,6 +161,21 @@ final class CheckTest {
         server.launch();
         server.awaitRead(server.members().get(0));
         return server.members().get(0).address().port();
+    }
+
+    /** A client's write can reach a restored server before the recorder notices the restore. */
+    @Test
+    void aRevisionThatIsUsedTwiceEndsTheCheckWithoutADifference() throws Exception {
+        Path file = ScriptedRecording.write(directory.resolve("restored"), """
+                start
+                1 Put key:'a'
+                1 < header{revision:101}
+                change header{revision:101} events{kv{key:'a' create_revision:101 mod_revision:101 version:1}}
+                2 Put key:'b'
+                2 < header{revision:101}
+                """, Completeness.COMPLETE);
+        assertThat(check(file, TIMEOUT, UnaryOperator.identity())).isEqualTo(CheckCommand.INCOMPLETE);
+        assertThat(printed.toString()).contains("Compared: 1 revisions, 1 responses", "revision went backwards");
     }
 
     @Test

@@ -16,12 +16,15 @@ import io.kvorum.benchmarks.recording.RecordingWriter;
 import io.kvorum.benchmarks.workload.WorkloadCommand;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.volume.VolumeFile;
+import io.kvorum.tck.Await;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,6 +94,35 @@ final class RecorderTest {
         }
         assertThat(read(file, Completeness.OVERLOADED)).hasAtLeastOneElementOfType(Entry.Request.class);
         assertThat(Files.size(file)).isLessThan(15_000);
+    }
+
+    @Test
+    void aServerThatIsRestoredMakesTheRecordingIncomplete() throws Exception {
+        Path file = directory.resolve("restored");
+        Kvorum first = member().port(0).start();
+        try (Proxied proxied = new Proxied(first.clientEndpoint(), file)) {
+            try (first) {
+                putMany(proxied);
+                Await.until(() -> hasChange(file, 31), 120, "the last change in the recording");
+            }
+            try (Kvorum restored =
+                    member().port(URI.create(first.clientEndpoint()).getPort()).start()) {
+                assertThat(restored.client().get("k0")).isEmpty();
+                assertThat(proxied.warnings.take()).contains("revision went backwards");
+                assertThat(proxied.recorder.finish()).isEqualTo(Completeness.REVISION_WENT_BACK);
+            }
+        } finally {
+            first.close();
+        }
+    }
+
+    private static boolean hasChange(Path file, long revision) {
+        try {
+            return read(file, Completeness.UNFINISHED).stream()
+                    .anyMatch(entry -> entry instanceof Entry.Change change && change.revision() == revision);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     @Test

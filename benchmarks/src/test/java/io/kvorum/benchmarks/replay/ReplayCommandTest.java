@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
@@ -206,6 +207,11 @@ final class ReplayCommandTest {
                 """, 2);
 
         target.forgetTokens();
+        String withoutScheme = connection[0].replace("http://", "");
+        try (Endpoint anonymous = CommandLine.populateCommand(new EndpointOptions(), withoutScheme)
+                .connect(1)) {
+            assertThatThrownBy(anonymous::requireEmpty).hasMessageContaining("an empty data directory");
+        }
         assertKeys(2, "a1=allowed", "c=granted");
     }
 

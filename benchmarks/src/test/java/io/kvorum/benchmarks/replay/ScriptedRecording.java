@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Writes a recording from a script with one entry on each line, so that a test decides the order of concurrent calls. */
-final class ScriptedRecording {
+public final class ScriptedRecording {
     private final RecordingWriter writer;
     private final Map<Long, String> methods = new HashMap<>();
     private long micros = 1;
@@ -31,7 +31,7 @@ final class ScriptedRecording {
     }
 
     /** The recording starts at revision 100. Messages are in protobuf's text format. */
-    static Path write(Path file, String script, Completeness completeness) throws IOException {
+    public static Path write(Path file, String script, Completeness completeness) throws IOException {
         try (RecordingWriter writer = RecordingWriter.create(file, new Entry.Start(100, true, "test"))) {
             ScriptedRecording recording = new ScriptedRecording(writer);
             for (String line : script.lines().toList()) {

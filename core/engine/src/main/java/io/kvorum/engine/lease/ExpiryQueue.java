@@ -3,6 +3,7 @@ package io.kvorum.engine.lease;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -11,20 +12,29 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Leases with the same TTL that became due in the same second form a group, and the groups take turns. So a crashed client's lock does
  * not wait for a mass expiry to finish. Leases for which a renewal waits go first, because they hold up its stream's responses (R124, R125).
+ *
+ * <p>The leases that do not fit in their groups share one {@link LeaseSweep}, which takes its turn like a group.
  */
 final class ExpiryQueue {
     private record Group(long dueSecond, long ttlSeconds) {}
 
-    private final Map<Group, ArrayDeque<TimedLease>> groups = new HashMap<>();
+    private static final int GROUP_LEASES_MAX = 1_024;
+    private static final Group OVERFLOW = new Group(-1, -1);
+
+    private final Map<Group, Queue<TimedLease>> groups = new HashMap<>();
     private final ArrayDeque<Group> turns = new ArrayDeque<>();
     private final ArrayDeque<TimedLease> awaited = new ArrayDeque<>();
     private int size;
 
     void add(TimedLease lease, long dueNanos) {
         Group group = new Group(TimeUnit.NANOSECONDS.toSeconds(dueNanos), lease.lifetimeSeconds());
-        ArrayDeque<TimedLease> leases = groups.get(group);
+        Queue<TimedLease> leases = groups.get(group);
+        if (leases != null && leases.size() >= GROUP_LEASES_MAX) {
+            group = OVERFLOW;
+            leases = groups.get(group);
+        }
         if (leases == null) {
-            leases = new ArrayDeque<>(1);
+            leases = group.equals(OVERFLOW) ? new LeaseSweep() : new ArrayDeque<>(1);
             groups.put(group, leases);
             turns.add(group);
         }
@@ -60,7 +70,7 @@ final class ExpiryQueue {
 
     private TimedLease nextInTurn() {
         Group group = turns.remove();
-        ArrayDeque<TimedLease> leases = groups.get(group);
+        Queue<TimedLease> leases = groups.get(group);
         TimedLease lease = leases.remove();
         if (leases.isEmpty()) {
             groups.remove(group);

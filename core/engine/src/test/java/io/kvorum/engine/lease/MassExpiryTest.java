@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.spi.MemberId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,23 @@ final class MassExpiryTest {
         world.grant(-1, ttl);
         world.run(3.7 - later);
         assertThat(world.ends).containsKey(-1L).hasSizeLessThan(2_000);
+    }
+
+    @Test
+    void r133_aMassExpiryDeletesAdjacentRows() {
+        leadAndGrant(0);
+        for (int ttl : new int[] {2, 3}) {
+            new Random(ttl).longs(10_000).forEach(id -> world.grant(id, ttl));
+        }
+        world.headroom = false;
+        world.run(3.6);
+        world.headroom = true;
+        world.run(1);
+        assertThat(world.ends).hasSize(20_000);
+        List<Long> late = world.proposals.subList(10_000, 11_000);
+        assertThat(late.stream().map(id -> id >>> 56).distinct())
+                .as("of 256 equal ranges of IDs")
+                .hasSizeLessThan(25);
     }
 
     @Test

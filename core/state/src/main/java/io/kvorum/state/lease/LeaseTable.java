@@ -14,9 +14,9 @@ import io.kvorum.state.part.Replacement;
 import io.kvorum.state.schema.EngineRows;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -50,8 +50,8 @@ public final class LeaseTable<L extends LeaseRecord> implements LeaseAttachments
     private final Detachments detachments = new Detachments();
     private LongSupplier currentRevision = () -> 0;
 
-    /** Ids whose row differs from the table. */
-    private final LinkedHashSet<Long> unwritten = new LinkedHashSet<>();
+    /** Ids whose row differs from the table, in the order of the rows, because a backend writes adjacent rows faster. */
+    private final TreeSet<Long> unwritten = new TreeSet<>(Long::compareUnsigned);
 
     /** Revoked since the last publication. */
     private int ended;

@@ -78,6 +78,7 @@ record DueLeases(MeasuredServer server, LeasedKeys keys, long dueNanoseconds) {
 
     private long awaitGone(BlockingClient client, double secondsMax) throws InterruptedException {
         long giveUp = dueNanoseconds + (long) (secondsMax * 1e9);
+        long previousCost = 0;
         while (true) {
             long asked = System.nanoTime();
             long left = keys.countExisting(client);
@@ -85,8 +86,17 @@ record DueLeases(MeasuredServer server, LeasedKeys keys, long dueNanoseconds) {
             if (left == 0 || now >= giveUp) {
                 return left;
             }
-            // etcd scans the keys to count them, which must not become its main load.
-            TimeUnit.NANOSECONDS.sleep(Math.min(giveUp - now, Math.max(POLL_NANOS, 4 * (now - asked))));
+            // Counting scans the keys, which must not become the server's main load. One slow count may only have met a
+            // pause.
+            long cost = Math.min(previousCost, now - asked);
+            previousCost = now - asked;
+            long pause = Math.max(Math.max(POLL_NANOS, 4 * cost), nanosLeft(left, now - dueNanoseconds) / 4);
+            TimeUnit.NANOSECONDS.sleep(Math.min(giveUp - now, pause));
         }
+    }
+
+    /** The remaining time at the rate so far, but at most the elapsed time, because the rate is low at first. */
+    private long nanosLeft(long left, long elapsedNanos) {
+        return (long) (elapsedNanos * Math.min(1, (double) left / Math.max(1, keys.count() - left)));
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/** A set of leases with one key each, like the registrations of services. IDs and keys are scattered, as real ones are. */
+/** A set of leases with one key each, like the registrations of services. IDs and keys are scattered, in unrelated orders. */
 public record LeasedKeys(int set, long count) {
     public static final int CLIENTS = 1_000;
     public static final int CONNECTIONS = 10;
@@ -64,7 +64,7 @@ public record LeasedKeys(int set, long count) {
         for (long n = first; n < Math.min(count, first + Workload.BATCH_KEYS); n++) {
             puts.addSuccess(RequestOp.newBuilder()
                     .setRequestPut(PutRequest.newBuilder()
-                            .setKey(key("/" + HexFormat.of().toHexDigits(id(n))))
+                            .setKey(key("/" + HexFormat.of().toHexDigits(Long.reverse(id(n)))))
                             .setValue(VALUE)
                             .setLease(id(n))));
         }

@@ -3,7 +3,6 @@ package io.kvorum.engine.lease;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
-import io.kvorum.spi.runtime.Signal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +22,9 @@ final class LeaseDeadlines {
     /** A scan yields after this many leases, because the lane may share its thread with consensus. */
     private static final int SLICE_LEASES = 2_048;
 
+    /** A signal would not yield: a lane runs hundreds of its own signals before the other lanes of its thread get a turn. */
+    private static final Duration SLICE_PAUSE = Duration.ofMillis(1);
+
     private static final int CLEANED_FROM = 1_024;
 
     private static final Comparator<TimedLease> SOONEST_FIRST =
@@ -35,7 +37,6 @@ final class LeaseDeadlines {
     private final ExpiryRate rate;
     private final ElectionGrace grace;
     private final Revocations revocations;
-    private final Signal nextSlice;
     private final LeaseCheckpoints checkpoints;
     private final Metrics.Counter expiredLeases;
 
@@ -46,6 +47,7 @@ final class LeaseDeadlines {
     private long term;
     private long endedSinceCleaning;
     private boolean scanScheduled;
+    private boolean sliceScheduled;
     private long scanTime;
 
     LeaseDeadlines(
@@ -64,7 +66,6 @@ final class LeaseDeadlines {
         this.rate = rate;
         this.grace = grace;
         this.revocations = revocations;
-        this.nextSlice = lane.signal(this::scanSlice);
         this.checkpoints = checkpoints;
         this.expiredLeases = runtime.metrics()
                 .counter(
@@ -95,6 +96,7 @@ final class LeaseDeadlines {
         leaseTime.restart();
         List<TimedLease> living = new ArrayList<>(leases.size());
         long time = leaseTime.now();
+        scanTime = time; // for a slice that is still scheduled
         grace.begin(runtime.clock().nanoseconds(), time);
         revocations.reset(leadingTerm);
         for (TimedLease record : leases) {
@@ -190,11 +192,7 @@ final class LeaseDeadlines {
     }
 
     private void scanSlice() {
-        for (int left = SLICE_LEASES; !heap.isEmpty() && heap.peek().checkAt() <= scanTime; left--) {
-            if (left == 0) {
-                nextSlice.raise();
-                break;
-            }
+        for (int left = SLICE_LEASES; left > 0 && hasDueLease(); left--) {
             TimedLease record = heap.poll();
             record.forget();
             if (record.deadline() == TimedLease.NONE) {
@@ -205,6 +203,17 @@ final class LeaseDeadlines {
             }
         }
         proposeExpired();
+        if (hasDueLease() && !sliceScheduled) {
+            sliceScheduled = true;
+            runtime.schedule(lane, SLICE_PAUSE, () -> {
+                sliceScheduled = false;
+                scanSlice();
+            });
+        }
+    }
+
+    private boolean hasDueLease() {
+        return !heap.isEmpty() && heap.peek().checkAt() <= scanTime;
     }
 
     private long end(TimedLease record, long deadline) {

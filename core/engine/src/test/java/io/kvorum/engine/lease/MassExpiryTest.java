@@ -89,6 +89,25 @@ final class MassExpiryTest {
     }
 
     @Test
+    void r133_aScanPausesBetweenItsSlices() {
+        leadAndGrant(10_000);
+        world.run(1.9);
+        for (int step = 0; step < 10_000 && world.proposals.isEmpty(); step++) {
+            world.simulation.runFor(Duration.ofNanos(100_000));
+        }
+        world.simulation.runFor(Duration.ofNanos(500_000));
+        assertThat(claimed()).isBetween(1L, 2_048L);
+        world.run(0.1);
+        assertThat(claimed() + world.ends.size()).isEqualTo(10_000);
+    }
+
+    private long claimed() {
+        return world.table.unordered().stream()
+                .filter(lease -> lease.deadline() == TimedLease.CLAIMED)
+                .count();
+    }
+
+    @Test
     void r125_renewalsOfExpiredLeasesDoNotHoldUpTheOthersOnTheirStream() {
         world.work = Duration.ofMillis(1);
         leadAndGrant(10_000);

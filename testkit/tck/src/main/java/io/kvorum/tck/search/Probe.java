@@ -14,8 +14,10 @@ import java.util.function.Consumer;
 @Experimental
 public class Probe {
     private static final int HANG_SECONDS = 60;
+    private static final String FIRST_START = "the first start";
 
     private volatile String rule = "";
+    private volatile String step = FIRST_START;
     private volatile boolean progressed;
 
     static final class Hang extends AssertionError {
@@ -32,6 +34,19 @@ public class Probe {
     public final void checking(String newRule) {
         rule = newRule;
         progressed = true;
+    }
+
+    /** Names the step that runs from now on, for the message after a kill. */
+    public final void executing(Step<?> newStep) {
+        step = newStep.toString();
+    }
+
+    final void resetStep() {
+        step = FIRST_START;
+    }
+
+    final String step() {
+        return step;
     }
 
     /** Runs an operation that writes to {@code directory}. Whatever a kill leaves there meanwhile must meet the expectation. */

@@ -97,7 +97,8 @@ final class Trials<S extends Step<S>> implements AutoCloseable {
         try {
             return new Probe()
                     .watch(probe -> subject.recover(copy, operation.expectation(), probe))
-                    .map(found -> found.withMessage("after the process was killed: " + found.message()));
+                    .map(found -> found.withMessage(
+                            "after the process was killed in or after " + operation.step() + ": " + found.message()));
         } finally {
             DirectoryCopy.delete(copy);
         }

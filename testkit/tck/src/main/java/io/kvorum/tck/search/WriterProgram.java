@@ -28,7 +28,7 @@ final class WriterProgram extends Probe {
 
     sealed interface Message extends Serializable {
         /** An operation starts when the search responds. */
-        record Ready(String directory, Serializable expectation, String rule) implements Message {}
+        record Ready(String directory, Serializable expectation, String rule, String step) implements Message {}
 
         /** The operation has returned, and the scenario continues when the search responds. */
         record Returned() implements Message {}
@@ -45,6 +45,7 @@ final class WriterProgram extends Probe {
         for (String line = program.input.readLine(); line != null; line = program.input.readLine()) {
             @SuppressWarnings("unchecked") // The search sends the steps of the same subject class.
             Scenario<S> scenario = (Scenario<S>) decode(line);
+            program.resetStep();
             program.send(new Message.Finished(program.watch(probe -> subject.run(scenario.steps(), true, probe))
                     .orElse(null)));
         }
@@ -53,7 +54,7 @@ final class WriterProgram extends Probe {
 
     @Override
     public void killable(Path directory, Serializable expectation, Runnable operation) {
-        send(new Message.Ready(directory.toString(), expectation, rule()));
+        send(new Message.Ready(directory.toString(), expectation, rule(), step()));
         awaitResponse();
         try {
             operation.run();

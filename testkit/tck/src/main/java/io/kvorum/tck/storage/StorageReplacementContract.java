@@ -91,6 +91,13 @@ abstract class StorageReplacementContract extends StorageSearchContract {
         }
     }
 
+    @Test
+    void required_sto6_aRunningDefragmentationDoesNotUndoAnInstall() {
+        try (StorageSession session = session()) {
+            InstallDuringDefragmentation.check(session, durable());
+        }
+    }
+
     private static void assertOldOrRefused(Runnable look) {
         try {
             look.run();

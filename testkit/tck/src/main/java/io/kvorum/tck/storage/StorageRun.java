@@ -61,6 +61,7 @@ final class StorageRun implements AutoCloseable {
     }
 
     private void execute(StorageStep step) {
+        probe.executing(step);
         if (step instanceof Apply apply) {
             apply(apply);
         } else if (step instanceof StorageStep.Flush request) {

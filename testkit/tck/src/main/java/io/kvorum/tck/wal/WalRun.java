@@ -48,6 +48,7 @@ final class WalRun implements AutoCloseable {
     }
 
     private void execute(WalStep step) {
+        probe.executing(step);
         if (step instanceof WalStep.Append append) {
             append(append);
         } else if (step instanceof WalStep.AppendTooLarge) {

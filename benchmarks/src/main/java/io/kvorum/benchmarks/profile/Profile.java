@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a server did during a workload. The plug-in report explains every workload whose result has a profile. A figure that is unknown
+ * A server's activity during a workload. The plug-in report explains every workload whose result has a profile. A figure that is unknown
  * or undefined is NaN.
  *
  * @param operations that the clients completed; at least 1

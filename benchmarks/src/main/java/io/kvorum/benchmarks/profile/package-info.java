@@ -1,4 +1,4 @@
-/** What a server did during a workload, from its own metrics and the operating system's counters. */
+/** A server's activity during a workload, from its own metrics and the operating system's counters. */
 @NullMarked
 package io.kvorum.benchmarks.profile;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Exchange extends ClientCall.Listener<byte[]> {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** What a stream has delivered: responses to its requests, and events. */
+    /** The numbers of acknowledgements and events that a stream has delivered. */
     static final class Delivered {
         long acknowledgements;
         long events;

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.util.List;
 
 /**
- * What one run of the search does.
+ * The steps of one run of the search.
  *
  * @param sliced whether the plug-in gets slices of larger arrays
  * @param kills whether the steps run in a {@link WriterProcess}

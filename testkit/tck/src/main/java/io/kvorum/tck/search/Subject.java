@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What the search needs to know about an extension point. The implementing class has a {@code main} method, which passes an instance to
+ * Adapts an extension point to the search. The implementing class has a {@code main} method, which passes an instance to
  * {@link Search#serve}.
  */
 @Experimental

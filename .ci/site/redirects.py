@@ -12,7 +12,7 @@ MOVED = {
     "archive.html#format": "internals/archive.html#format",
     "archive.html#other-stores": "internals/archive.html#other-stores",
     "benchmarks.html#journal-replicas": "internals/cluster.html#load-of-journal-replicas",
-    "benchmarks.html#plug-ins": "plugins/report.html#mapdb-and-rocksdb",
+    "benchmarks.html#plug-ins": "plugins/report.html#mapdb-rocksdb-and-sqlite",
     "data.html#checkpoint-of-the-key-index": "internals/storage.html#checkpoint-of-the-key-index",
     "data.html#free-space-in-the-btree": "internals/storage.html#free-space-in-the-btree",
     "data.html#slow-disks": "internals/cluster.html#slow-disks",

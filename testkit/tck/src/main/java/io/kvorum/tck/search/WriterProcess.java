@@ -21,7 +21,7 @@ final class WriterProcess implements AutoCloseable {
     private static final Path SHELL = Path.of("/bin/sh");
     /** Java cannot send SIGSTOP. The last command ensures that no paused process outlives the test's JVM. */
     private static final String SIGNALS =
-            "trap '' INT HUP; while read -r s; do kill -s $s $0; echo; done; kill -s KILL $0";
+            "trap '' INT HUP TERM; while read -r s; do kill -s $s $0; echo; done; kill -s KILL $0";
 
     private static final int OUTPUT_CHARS_MAX = 4_000;
 

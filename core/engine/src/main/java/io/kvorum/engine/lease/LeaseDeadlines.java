@@ -22,7 +22,7 @@ final class LeaseDeadlines {
     /** A scan yields after this many leases, because the lane may share its thread with consensus. */
     private static final int SLICE_LEASES = 2_048;
 
-    /** A signal would not yield: a lane runs hundreds of its own signals before the other lanes of its thread get a turn. */
+    /** The pause leaves the thread to writes, which need several turns of other lanes to complete. */
     private static final Duration SLICE_PAUSE = Duration.ofMillis(1);
 
     private static final int CLEANED_FROM = 1_024;

@@ -25,6 +25,9 @@ final class ThreadLane implements Lane {
     /** When the running batch began; 0 if there is none. */
     private volatile long runningSince;
 
+    /** The number of the current batch. Used only by the thread that runs the lane. */
+    private long batch;
+
     ThreadLane(String name, int capacity, LaneGroup group) {
         this.name = name;
         this.group = group;
@@ -99,7 +102,12 @@ final class ThreadLane implements Lane {
     private boolean runTasks() {
         int count = 0;
         LaneSignal signal;
-        while (count < BATCH && (signal = raised.poll()) != null) {
+        batch++;
+        // A signal runs once per batch. A job that raises its own signal after each step then lets tasks and other
+        // lanes run.
+        while (count < BATCH && (signal = raised.peek()) != null && signal.lastBatch != batch) {
+            raised.remove();
+            signal.lastBatch = batch;
             group.run(signal);
             count++;
         }
@@ -118,6 +126,7 @@ final class ThreadLane implements Lane {
     private final class LaneSignal implements Signal, Runnable {
         private final Runnable task;
         private final AtomicBoolean waiting = new AtomicBoolean();
+        private long lastBatch;
 
         LaneSignal(Runnable task) {
             this.task = task;

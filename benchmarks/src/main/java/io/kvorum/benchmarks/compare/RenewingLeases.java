@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.load.BlockingClient;
+import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LeaseRenewer;
 import io.kvorum.benchmarks.load.LeasedKeys;
 import io.kvorum.benchmarks.load.LoadConnections;
@@ -8,6 +9,7 @@ import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +22,11 @@ import java.util.concurrent.TimeUnit;
  * @param secondsMax after which the remaining leases of the second expiry are counted instead
  */
 record RenewingLeases(long leases, double secondsMax) implements Trial {
-    private static final long TTL_SECONDS = 30;
+    /** The default of a session in etcd's Go client. */
+    private static final long TTL_SECONDS = 60;
+
+    /** The renewals of a set begin as soon as it is granted, because granting all leases can take longer than the TTL. */
+    private static final long SET_LEASES = 20_000;
 
     @Override
     public String name() {
@@ -40,31 +46,44 @@ record RenewingLeases(long leases, double secondsMax) implements Trial {
     }
 
     private Map<Figure, Double> measure(MeasuredServer server) throws InterruptedException {
-        LeasedKeys renewed = LeasedKeys.unique(leases);
-        try (LoadConnections connections = server.connectToLeader(LeasedKeys.CONNECTIONS)) {
-            renewed.grant(connections, () -> TTL_SECONDS);
-        }
-        LeaseRenewer renewer = new LeaseRenewer(
-                server.members().stream().map(MeasuredMember::address).toList(), renewed, TTL_SECONDS);
-        try (renewer) {
-            try (LoadConnections connections = server.connectToLeader(1)) {
-                renewed.attach(connections);
+        List<ClientAddress> members =
+                server.members().stream().map(MeasuredMember::address).toList();
+        List<LeasedKeys> sets = new ArrayList<>();
+        List<LeaseRenewer> renewers = new ArrayList<>();
+        try {
+            for (long granted = 0; granted < leases; granted += SET_LEASES) {
+                LeasedKeys set = LeasedKeys.unique(Math.min(SET_LEASES, leases - granted));
+                sets.add(set);
+                try (LoadConnections connections = server.connectToLeader(LeasedKeys.CONNECTIONS)) {
+                    set.grant(connections, () -> TTL_SECONDS);
+                    renewers.add(new LeaseRenewer(members, set, TTL_SECONDS));
+                    set.attach(connections);
+                }
             }
-            DueLeases.grant(server, leases).awaitDue();
-            TimeUnit.SECONDS.sleep(1);
-            server.secondsToRestart(server.awaitLeader(), true);
-            restartAll(server);
-            long unrenewedWouldExpire = System.nanoTime() + TimeUnit.SECONDS.toNanos(TTL_SECONDS + 5);
+            return measureKills(server, sets);
+        } finally {
+            renewers.forEach(LeaseRenewer::close);
+        }
+    }
 
-            Map<Figure, Double> figures =
-                    LeaseExpiry.figures(DueLeases.grant(server, leases).awaitExpiry(secondsMax));
-            TimeUnit.NANOSECONDS.sleep(unrenewedWouldExpire - System.nanoTime());
-            try (LoadConnections reader = server.connectToLeader(1)) {
-                long kept = renewed.countExisting(new BlockingClient(reader.of(0), 60));
-                figures.put(Figure.LEASES_LOST, (double) (leases - kept));
-            }
-            return figures;
+    private Map<Figure, Double> measureKills(MeasuredServer server, List<LeasedKeys> renewed)
+            throws InterruptedException {
+        DueLeases.grant(server, leases).awaitDue();
+        TimeUnit.SECONDS.sleep(1);
+        server.secondsToRestart(server.awaitLeader(), true);
+        restartAll(server);
+        long unrenewedWouldExpire = System.nanoTime() + TimeUnit.SECONDS.toNanos(TTL_SECONDS + 5);
+
+        Map<Figure, Double> figures =
+                LeaseExpiry.figures(DueLeases.grant(server, leases).awaitExpiry(secondsMax));
+        TimeUnit.NANOSECONDS.sleep(unrenewedWouldExpire - System.nanoTime());
+        try (LoadConnections reader = server.connectToLeader(1)) {
+            BlockingClient client = new BlockingClient(reader.of(0), 60);
+            long kept =
+                    renewed.stream().mapToLong(set -> set.countExisting(client)).sum();
+            figures.put(Figure.LEASES_LOST, (double) (leases - kept));
         }
+        return figures;
     }
 
     private static void restartAll(MeasuredServer server) throws InterruptedException {

@@ -63,14 +63,18 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
         for (String name : operationNames()
                 .filter(one -> names.contains(ALL) || names.contains(one))
                 .toList()) {
+            // All warm-ups come first. Otherwise the first server shares the cores with the load generator's JIT
+            // compiler.
+            List<MeasuredServer> warm = new ArrayList<>();
             for (MeasuredServer server : servers) {
+                if (attempt(name, server, failures, () -> warmUp(operation(name, server), server))) {
+                    warm.add(server);
+                }
+            }
+            for (MeasuredServer server : warm) {
                 long begun = System.nanoTime();
-                try {
-                    measure(operation(name, server), server, table);
+                if (attempt(name, server, failures, () -> measure(operation(name, server), server, table))) {
                     progress.printf("%s %s: done in %.0f s%n", server.name(), name, (System.nanoTime() - begun) / 1e9);
-                } catch (RuntimeException failure) {
-                    progress.printf("%s %s: %s%n%s%n", server.name(), name, failure, server.logEnds());
-                    failures.add(name + " on " + server.name());
                 }
             }
         }
@@ -78,9 +82,25 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
         Preconditions.checkState(failures.isEmpty(), "these operations failed, as described above: %s", failures);
     }
 
+    /** Returns whether the action succeeded, and otherwise reports its failure and adds it to the list. */
+    private boolean attempt(String name, MeasuredServer server, List<String> failures, Stopwatch.Action action)
+            throws InterruptedException {
+        try {
+            action.run();
+            return true;
+        } catch (RuntimeException failure) {
+            progress.printf("%s %s: %s%n%s%n", server.name(), name, failure, server.logEnds());
+            failures.add(name + " on " + server.name());
+            return false;
+        }
+    }
+
+    private void warmUp(Operation operation, MeasuredServer server) throws InterruptedException {
+        timings(operation, server, scaled(operation.usualSize()), WARM_UP_SECONDS);
+    }
+
     private void measure(Operation operation, MeasuredServer server, GrowthTable table) throws InterruptedException {
         int size = scaled(operation.usualSize());
-        timings(operation, server, size, WARM_UP_SECONDS);
         Map<String, Timing> usual = timings(operation, server, size, RUN_SECONDS);
         table.add(server.name(), size, usual, 10 * size, timings(operation, server, 10 * size, RUN_SECONDS));
     }

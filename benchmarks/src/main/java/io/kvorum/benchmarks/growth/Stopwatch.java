@@ -14,7 +14,8 @@ public final class Stopwatch {
     /** The median duration of an action, and the server's mean CPU time for it. */
     public record Timing(double milliseconds, double cpuMilliseconds) {}
 
-    interface Action {
+    /** A step of a benchmark. */
+    public interface Action {
         void run() throws InterruptedException;
     }
 

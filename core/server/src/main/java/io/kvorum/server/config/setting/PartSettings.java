@@ -95,12 +95,14 @@ public final class PartSettings {
             .withReplacement(
                     bytes -> bytes > 0 ? Math.max(bytes, CLIENT_MEMORY_LEAST) : bytes, "requests need at least 1 MiB");
 
-    public static final ConfigKey<Long> LEASE_EXPIRY_RATE = Keys.upTo(
+    public static final ConfigKey<Long> LEASE_EXPIRY_RATE = Keys.signed(
                     "lease-expiry-rate",
                     0,
-                    1_000_000,
-                    "Maximum number of leases that expire per second; a new leader spreads their deadlines at 3/4 of this rate."
+                    "Maximum number of leases that expire per second, at least 2; a new leader spreads their deadlines at 3/4 of this rate."
                             + " 1000 gives etcd's rates, and 0 as many as the cluster can commit.")
+            .withReplacement(
+                    rate -> Math.max(0, Math.min(rate, 1_000_000)),
+                    "0 means no limit, and the highest limit is 1000000")
             .withCheck(rate -> rate != 1, "must be 0 or at least 2");
 
     public static final ConfigKey<Duration> WARM_UP = ConfigKey.duration(

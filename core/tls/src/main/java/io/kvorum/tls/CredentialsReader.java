@@ -8,7 +8,6 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.TrustManager;
@@ -103,15 +102,9 @@ final class CredentialsReader {
     }
 
     private void warnOfDates(NamedFile file, X509Certificate certificate) {
-        Date now = new Date();
-        if (certificate.getNotAfter().before(now)) {
-            warnings.add("the certificate in " + file + " expired on "
-                    + certificate.getNotAfter().toInstant() + ": clients and peers will reject it");
-        } else if (certificate.getNotBefore().after(now)) {
-            warnings.add("the certificate in " + file + " is not valid before "
-                    + certificate.getNotBefore().toInstant()
-                    + ": clients and peers will reject it until then");
-        }
+        CertificateDates.problem(certificate)
+                .ifPresent(dates -> warnings.add(
+                        "the certificate in " + file + " " + dates + ": clients and peers will reject it"));
     }
 
     private X509ExtendedTrustManager authorities() throws WrongFileException {
@@ -119,6 +112,7 @@ final class CredentialsReader {
             return trustManager(null);
         }
         List<X509Certificate> certificates = contents.of(listed.file()).certificates();
+        CertificateDates.bundleWarning(listed.file(), certificates).ifPresent(warnings::add);
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);

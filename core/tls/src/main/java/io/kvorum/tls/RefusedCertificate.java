@@ -7,7 +7,7 @@ import java.security.cert.CertPathValidatorException.Reason;
 import java.security.cert.CertificateException;
 import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -53,16 +53,12 @@ final class RefusedCertificate extends CertificateException {
     }
 
     private static String reason(X509Certificate[] chain, CertificateException rejection) {
-        Instant now = Instant.now();
         for (int i = 0; i < chain.length; i++) {
             X509Certificate certificate = chain[i];
             String which = i == 0 ? "it " : "its CA certificate " + name(certificate.getSubjectX500Principal()) + " ";
-            if (certificate.getNotAfter().toInstant().isBefore(now)) {
-                return which + "expired on " + certificate.getNotAfter().toInstant();
-            }
-            if (certificate.getNotBefore().toInstant().isAfter(now)) {
-                return which + "is not valid before "
-                        + certificate.getNotBefore().toInstant();
+            Optional<String> dates = CertificateDates.problem(certificate);
+            if (dates.isPresent()) {
+                return which + dates.get();
             }
         }
         Throwable root = rejection;

@@ -17,6 +17,7 @@ import io.kvorum.client.EtcdClient;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.ctl.Program;
 import io.kvorum.server.Kvorum;
+import io.kvorum.tck.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** {@code alarm disarm} while the cause of an alarm persists. */
+/** {@code alarm disarm} while the cause of an alarm persists, and the alarms in the log. */
 final class AlarmDisarmTest {
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.kvorum.engine");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -85,6 +86,31 @@ final class AlarmDisarmTest {
             assertThat(result.output()).contains("alarm:NOSPACE", "Warning:", "--quota-backend-bytes");
             assertThat(result.status()).isZero();
             assertLogged("was disarmed", "--quota-backend-bytes");
+        }
+    }
+
+    @Test
+    void theLogShowsTheBeginningAndTheEndOfTheQuotaAlarm() {
+        try (Kvorum server = start("quota-backend-bytes", "1");
+                EtcdClient client = client(server)) {
+            logger.setLevel(Level.INFO);
+            assertThatThrownBy(() -> fill(client)).isInstanceOf(EtcdException.class);
+            Await.until(() -> count("is active") > 0, 90, "the alarm is logged");
+            assertLogged("the NOSPACE alarm of member", "--quota-backend-bytes");
+
+            disarm("kvorumctl", server);
+
+            Await.until(() -> count("has ended") > 0, 90, "its end is logged");
+            assertThat(count("is active")).isOne();
+        }
+    }
+
+    private long count(String event) {
+        synchronized (log) {
+            return log.list.stream()
+                    .map(ILoggingEvent::getFormattedMessage)
+                    .filter(message -> message.startsWith("the NOSPACE alarm of member") && message.contains(event))
+                    .count();
         }
     }
 

@@ -50,6 +50,7 @@ public final class SpaceCheck {
     private final Supplier<List<AlarmMember>> activeAlarms;
     private final LongSupplier usableDiskBytes;
     private final BooleanSupplier isSoleVoter;
+    private final SpaceAlarmLog alarmLog = new SpaceAlarmLog();
     private volatile long usable = Long.MAX_VALUE;
     private volatile long sampled;
     private volatile long writtenSince;
@@ -192,6 +193,7 @@ public final class SpaceCheck {
 
     private void sample(Lane lane) {
         measure();
+        alarmLog.update(activeAlarms.get());
         runtime.schedule(lane, SAMPLE_INTERVAL, () -> sample(lane));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Standard input whose lines end with a carriage return alone. */
+/** Line endings and byte order marks in standard input. */
 final class CarriageReturnsTest {
     @AutoClose
     private static final Kvorum SERVER = Kvorum.embedded().inMemory().port(0).start();
@@ -30,6 +30,14 @@ final class CarriageReturnsTest {
     @Test
     void aQuotedCarriageReturnIsPartOfTheValue() {
         assertThat(run("put b 'x\ry'\nget b\n", "shell").out()).isEqualTo("OK\nb\nx\ry\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\r", "\r\n", "\n"})
+    void concatenatedScriptsMayEachHaveAByteOrderMark(String end) {
+        String script = "\uFEFFput d 'x\n\uFEFFy'" + end + "\uFEFFget d" + end;
+
+        assertThat(run(script, "shell").out()).isEqualTo("OK\nd\nx\n\uFEFFy\n");
     }
 
     @Test

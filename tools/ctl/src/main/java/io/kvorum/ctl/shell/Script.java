@@ -5,6 +5,7 @@ import io.kvorum.cli.Invocation;
 import io.kvorum.cli.Output;
 import io.kvorum.cli.Surroundings;
 import io.kvorum.ctl.server.ServerPool;
+import io.kvorum.formats.FileText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +40,9 @@ final class Script {
         StringBuilder lines = new StringBuilder();
         for (String line = nextLine(); line != null; line = nextLine()) {
             number++;
-            TypedLine typed = TypedLine.of(lines.append(line).toString());
+            // Each of several concatenated files may begin with a byte order mark.
+            lines.append(lines.isEmpty() ? FileText.withoutByteOrderMark(line) : line);
+            TypedLine typed = TypedLine.of(lines.toString());
             if (typed.isOpen()) {
                 // A quoted carriage return stays part of the value.
                 lines.append(ahead.isEmpty() || line.endsWith("\\") ? '\n' : '\r');

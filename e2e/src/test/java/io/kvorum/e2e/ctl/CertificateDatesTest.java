@@ -37,14 +37,11 @@ final class CertificateDatesTest {
 
         try (Kvorum server = start(expired)) {
             assertThat(error(server)).contains(reason, "Renew").doesNotContain("--endpoints");
-            CtlResult v2 = CtlResult.run(
-                    Map.of("ETCDCTL_API", "2"),
-                    InputStream.nullInputStream(),
-                    endpoint(server),
-                    "--ca-file=" + caBundle(),
-                    "get",
-                    "key");
-            assertThat(v2.error()).contains(reason);
+            assertThat(v2Error(server, root.issue("alice"))).contains(reason);
+            assertThat(error(server, root.issue("alice"), "top", "--once")).contains(reason);
+            assertThat(error(server, root.issue("alice"), "endpoint", "health"))
+                    .contains(reason)
+                    .doesNotContain("all members must run");
         }
     }
 
@@ -55,7 +52,7 @@ final class CertificateDatesTest {
         try (Kvorum server = start(early)) {
             assertThat(error(server))
                     .contains("certificate \"CN=server\" is not valid before " + begin(early), "clock")
-                    .doesNotContain("--endpoints");
+                    .doesNotContain("--endpoints", "Renew");
         }
     }
 
@@ -79,7 +76,10 @@ final class CertificateDatesTest {
             assertThat(error(server, expired))
                     .contains("--cert", "expired on " + end(expired))
                     .doesNotContain("--endpoints");
-            assertThat(error(server, early)).contains("--cert", "is not valid before " + begin(early));
+            assertThat(error(server, early))
+                    .contains("--cert", "is not valid before " + begin(early))
+                    .doesNotContain("Renew");
+            assertThat(v2Error(server, expired)).contains("\"CN=alice\"", "expired on " + end(expired));
         }
     }
 
@@ -106,6 +106,10 @@ final class CertificateDatesTest {
     }
 
     private String error(Kvorum server, IssuedCertificate client) {
+        return error(server, client, "get", "key");
+    }
+
+    private String error(Kvorum server, IssuedCertificate client, String command, String argument) {
         CtlResult result = CtlResult.run(
                 endpoint(server),
                 "--cacert=" + caBundle(),
@@ -113,10 +117,24 @@ final class CertificateDatesTest {
                 "--key=" + client.writeKey(directory.resolve("client.key")),
                 "--dial-timeout=1m",
                 "--command-timeout=1m",
-                "get",
-                "key");
+                command,
+                argument);
         assertThat(result.status()).isNotZero();
         return result.error();
+    }
+
+    private String v2Error(Kvorum server, IssuedCertificate client) {
+        return CtlResult.run(
+                        Map.of("ETCDCTL_API", "2"),
+                        InputStream.nullInputStream(),
+                        endpoint(server),
+                        "--ca-file=" + caBundle(),
+                        "--cert-file=" + client.writeCertificate(directory.resolve("client.pem")),
+                        "--key-file=" + client.writeKey(directory.resolve("client.key")),
+                        "--timeout=1m",
+                        "get",
+                        "key")
+                .error();
     }
 
     private static String endpoint(Kvorum server) {

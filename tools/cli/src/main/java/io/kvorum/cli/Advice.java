@@ -10,7 +10,10 @@ public final class Advice {
             "none of this user's roles permits the request; a user with the root role can grant the permission"
         },
         {"request is too large", "the default limit is 1.5 MiB; the server's --max-request-bytes raises it"},
-        {"database space exceeded", "free space: delete keys, then run \"compaction\", \"defrag\" and \"alarm disarm\""
+        {
+            "database space exceeded",
+            "the member's log names the cause. For the quota, delete keys and run \"compaction\"; for a nearly full disk,"
+                    + " free space on it. Then run \"alarm disarm\""
         },
         {
             "revision has been compacted",
@@ -18,7 +21,7 @@ public final class Advice {
         },
         {"requested lease not found", "it has expired or never existed; \"lease list\" shows the active leases"},
         {
-            "unhealthy cluster",
+            "etcdserver: unhealthy cluster",
             "all members must run and be connected for 5 seconds; \"endpoint health --cluster\" shows them"
         },
         {"requested to one selected node", "select one member with --endpoints=HOST:PORT"},

@@ -81,30 +81,33 @@ final class ClusterObserver implements AutoCloseable {
     ClusterFigures observe() {
         Set<String> unused = new LinkedHashSet<>(endpoints);
         unused.removeAll(endpointsById.values());
-        inParallel(List.copyOf(unused), this::locate);
-        refreshMembers();
+        refreshMembers(inParallel(List.copyOf(unused), this::locate).stream()
+                .flatMap(Optional::stream)
+                .findFirst());
         Map<String, MetricsPage> pages = metrics.own();
         List<PollResult> results = inParallel(members, member -> poll(member, pages));
         return figures(results);
     }
 
-    private boolean locate(String endpoint) {
+    /** Finds out which member responds at the endpoint; returns the failure if none does. */
+    private Optional<ServerFailure> locate(String endpoint) {
         try {
             endpointsById.put(
                     status(endpoint, members.isEmpty() ? firstTimeout : pollTimeout)
                             .getHeader()
                             .getMemberId(),
                     endpoint);
-            return true;
+            return Optional.empty();
         } catch (ServerFailure unreachable) {
-            return false;
+            return Optional.of(unreachable);
         }
     }
 
     /** Keeps the previous member list while no member responds. */
-    private void refreshMembers() {
+    private void refreshMembers(Optional<ServerFailure> unlocated) {
         List<String> known = new ArrayList<>(endpointsById.values());
-        ServerFailure failure = new ServerFailure("", "no server responds at " + String.join(", ", endpoints));
+        String cause = unlocated.map(first -> ": " + first.message()).orElse("");
+        ServerFailure failure = new ServerFailure("", "no server responds at " + String.join(", ", endpoints) + cause);
         for (String endpoint : known) {
             try {
                 List<Member> listed = new ArrayList<>(server(endpoint)

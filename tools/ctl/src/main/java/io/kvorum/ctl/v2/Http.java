@@ -31,6 +31,7 @@ final class Http {
     private final boolean printsCurl;
     private List<String> endpoints;
     private String credentials = "";
+    private String certificateProblem = "";
 
     /**
      * @param timeoutMillis the connect and read timeout; watches have no read timeout
@@ -54,6 +55,11 @@ final class Http {
     void logIn(String user, String password) {
         credentials =
                 "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Adds this sentence to each failure to reach an {@code https} endpoint. */
+    void blameCertificate(String problem) {
+        certificateProblem = ". " + problem;
     }
 
     List<String> endpoints() {
@@ -81,7 +87,7 @@ final class Http {
                 String reason = HandshakeFailure.reason(unreached)
                         .orElse(String.valueOf(unreached.getMessage()).toLowerCase(java.util.Locale.ROOT));
                 problems.add("error #" + problems.size() + ": dial tcp " + url.host() + ":" + url.port() + ": connect: "
-                        + reason);
+                        + reason + (endpoint.startsWith("https:") ? certificateProblem : ""));
             }
         }
         String all = String.join("\n", problems);

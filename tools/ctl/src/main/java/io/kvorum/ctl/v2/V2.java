@@ -3,6 +3,7 @@ package io.kvorum.ctl.v2;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Invocation;
 import io.kvorum.client.TlsOptions;
+import io.kvorum.ctl.server.ClientCertificate;
 import io.kvorum.ctl.v2.Options.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -194,6 +195,9 @@ public final class V2 {
         boolean printsCurl = global.isOn("debug");
         int timeoutMillis = (int) (io.kvorum.cli.text.Durations.nanoseconds(global.text("timeout", "2s")) / 1_000_000);
         Http http = new Http(endpoints, Math.max(1, timeoutMillis), tls(global), printsCurl, invocation.error());
+        ClientCertificate.invalidDates(
+                        invocation.file(setting(global, "cert-file", "ETCDCTL_CERT_FILE")), "--cert-file")
+                .ifPresent(http::blameCertificate);
         String user = setting(global, "username", "ETCDCTL_USERNAME");
         if (!user.isEmpty()) {
             int colon = user.indexOf(':');

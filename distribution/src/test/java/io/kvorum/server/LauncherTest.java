@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code bin/kvorum} passes options to a JVM, which prints them and exits without starting a member. */
 final class LauncherTest {
@@ -109,15 +113,49 @@ final class LauncherTest {
     void aLineThatIsNoOptionIsReported() throws Exception {
         Files.writeString(options, "-Xss1m\nXmx1g\n");
 
-        assertThat(launch(1, "")).startsWith("kvorum: " + options + " has a line that is not a JVM option");
+        assertThat(launch(1, ""))
+                .startsWith("kvorum: " + options + " has a line that is not a JVM option")
+                .contains("\"Xmx1g\"");
     }
 
-    private String launch(int expectedStatus, String javaOptions) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16IsNamedAsTheCause(String charset) throws Exception {
+        Files.writeString(options, "\ufeff# comment\r\n-Xss1m\r\n", Charset.forName(charset));
+
+        assertThat(launch(1, "")).contains(options + " is in UTF-16; save it as UTF-8");
+    }
+
+    @Test
+    void aSecondOptionOnALineGivesAWarning() throws Exception {
+        assertThat(launch(0, "")).doesNotContain("one option per line");
+
+        Files.writeString(options, "-Dfirst=1 -Xss2m\n");
+        assertThat(launch(0, "")).contains("one option per line", "first = 1 -Xss2m\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "help, false",
+        "--version=true, false",
+        "-print-config=1, false",
+        "--version=false, true",
+        "--name=restore, true",
+        "--name help, true"
+    })
+    void onlyAMemberGetsTheJmxOptions(String arguments, boolean isMember) throws Exception {
+        String output = launch(0, "-Dcom.sun.management.example=1", arguments.split(" "));
+
+        assertThat(output.contains("com.sun.management.example = 1")).as(output).isEqualTo(isMember);
+    }
+
+    private String launch(int expectedStatus, String javaOptions, String... arguments) throws Exception {
         Path log = directory.resolve("log");
         ProcessBuilder builder = new ProcessBuilder(
-                        List.of("sh", home.resolve("bin/kvorum").toString()))
+                        "sh", home.resolve("bin/kvorum").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
+        builder.command().addAll(List.of(arguments));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment()
                 .put(

@@ -69,7 +69,7 @@ public final class ResponseStream implements AutoCloseable {
         return !responses.isEmpty();
     }
 
-    /** Returns the next response, or null after the timeout. Throws {@link StatusRuntimeException} if the call has ended. */
+    /** Returns the next response, or null after the timeout. Throws {@link io.grpc.StatusRuntimeException} if the call has ended. */
     public @Nullable Message next(Duration timeout) throws InterruptedException {
         Optional<byte[]> response = responses.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         if (response == null) {

@@ -27,6 +27,12 @@ backup() {
   echo backup.db
 }
 
+# A data directory that no member is using.
+data_directory() {
+  [ -d unused.etcd ] || kvorumutl snapshot restore "$(backup)" --data-dir=unused.etcd >/dev/null 2>&1
+  echo unused.etcd
+}
+
 # Waits until the archive has the server's revision.
 archived() {
   local revision

@@ -3,10 +3,12 @@ package io.kvorum.transport.netty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.logging.Filter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the libraries' messages about routine events out of {@code java.util.logging}. An application that embeds a member shares these
@@ -41,16 +43,41 @@ public final class LibraryWarnings {
         }
     }
 
-    /** Drops a logger's matching messages for good. Errors still pass, and so does everything while its level is FINE or lower. */
+    /**
+     * Drops a logger's matching messages. Errors still pass, and so does everything while its level is FINE or lower. A later call for the
+     * same logger replaces this one, also from another deployment of the application, whose predecessor can then be unloaded.
+     */
     public static synchronized void suppress(String loggerName, Predicate<LogRecord> isOwn) {
         Logger logger = Logger.getLogger(loggerName);
-        Filter previous = logger.getFilter();
-        logger.setFilter(record -> {
+        logger.setFilter(new RoutineFilter(logger, isOwn, applicationFilter(logger)));
+        FILTERED.add(logger);
+    }
+
+    /** Compares class names, because another deployment's filter comes from another class loader. */
+    private static @Nullable Filter applicationFilter(Logger logger) {
+        Filter current = logger.getFilter();
+        return current instanceof Supplier<?> ours
+                        && current.getClass().getName().equals(RoutineFilter.class.getName())
+                ? (Filter) ours.get()
+                : current;
+    }
+
+    /** Supplies the application's filter through an interface of the JDK, which all deployments share. */
+    private record RoutineFilter(
+            Logger logger,
+            Predicate<LogRecord> isOwn,
+            @Nullable Filter application) implements Filter, Supplier<@Nullable Filter> {
+        @Override
+        public boolean isLoggable(LogRecord record) {
             boolean routine = record.getLevel().intValue() <= Level.WARNING.intValue()
                     && !logger.isLoggable(Level.FINE)
                     && isOwn.test(record);
-            return !routine && (previous == null || previous.isLoggable(record));
-        });
-        FILTERED.add(logger);
+            return !routine && (application == null || application.isLoggable(record));
+        }
+
+        @Override
+        public @Nullable Filter get() {
+            return application;
+        }
     }
 }

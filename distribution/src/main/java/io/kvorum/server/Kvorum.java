@@ -3,6 +3,7 @@ package io.kvorum.server;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.client.ClientBuilder;
 import io.kvorum.client.EtcdClient;
+import io.kvorum.engine.lease.ControlledClock;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
@@ -246,12 +247,12 @@ public final class Kvorum implements AutoCloseable {
         }
 
         /**
-         * Takes the time from this clock instead of the system's, for tests: leases end when it says so.
+         * Takes the time from this clock instead of the system's, for tests: leases end when it says so, also if the member was paused.
          *
          * @param newClock never goes back; any thread
          */
         public Builder clock(Clock newClock) {
-            clock = newClock;
+            clock = new ControlledClock(newClock);
             return this;
         }
 

@@ -21,6 +21,8 @@ final class AgeingAllowances {
             new Allowance(".*(PendingProposals\\$Forwarded|admission\\.Attempt)", 16_384, 0),
             // Revoked leases stay in the expiry queue until there are this many.
             new Allowance(".*lease\\.TimedLease", 1_024, 0),
+            // A member keeps the latest 256 fingerprints of each of the three members.
+            new Allowance(".*kvorumpb\\.StateFingerprint", 3 * 256, 0),
             // A cache of at most 10,000 verified passwords.
             new Allowance(".*KnownPasswords\\$Known", 0, 6),
             // A thread-local value of each closed log segment, until the JDK expunges stale entries.

@@ -96,7 +96,8 @@ public final class FounderBarrier {
         }
     }
 
-    private record FixedResponse(Bytes response) implements PeerReceiver {
+    /** Responds only to processes without data. A restored member would take the list for a cluster that began empty, and stop. */
+    record FixedResponse(Bytes response) implements PeerReceiver {
         @Override
         public void onMessage(MemberId from, Bytes message) {
             // This channel carries only calls.
@@ -104,7 +105,9 @@ public final class FounderBarrier {
 
         @Override
         public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
-            return CompletableFuture.completedFuture(response);
+            return from.isEmpty()
+                    ? CompletableFuture.completedFuture(response)
+                    : CompletableFuture.failedFuture(new IllegalStateException("this member is not restored yet"));
         }
     }
 }

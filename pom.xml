@@ -106,7 +106,7 @@
 
     <!-- The test tiers (CONTRIBUTING.md), as JUnit tag expressions for *Test and *IT. The profiles below change them -->
     <kvorum.tags.all>any() | none()</kvorum.tags.all>
-    <kvorum.tags.unit>!slow</kvorum.tags.unit>
+    <kvorum.tags.unit>!slow &amp; !deep</kvorum.tags.unit>
     <kvorum.tags.integration>(smoke | ${kvorum.tags.failures} | ${kvorum.tags.packages}) &amp; !variant</kvorum.tags.integration>
     <kvorum.tags.failures>smoke</kvorum.tags.failures>
     <kvorum.tags.packages>smoke</kvorum.tags.packages>
@@ -1030,6 +1030,12 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
+        <!-- .ci/suites reads the test JVMs' options from the effective POMs. 3.5 is the last line that runs on Maven 3.8 -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-help-plugin</artifactId>
+          <version>3.5.2</version>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
@@ -1294,13 +1300,6 @@
       </activation>
       <properties>
         <kvorum.tags.integration>${kvorum.tags.all}</kvorum.tags.integration>
-      </properties>
-    </profile>
-    <!-- For .ci/run, which names a suite's classes: leaves out their unit tests of the quick tier. It overrides the profiles above -->
-    <profile>
-      <id>suite</id>
-      <properties>
-        <kvorum.tags.unit>slow</kvorum.tags.unit>
       </properties>
     </profile>
     <!-- Coverage of the state, the engine and Raft by the tests of all modules; see CONTRIBUTING.md -->

@@ -399,15 +399,6 @@
         <kvorum.e2e.prepare>true</kvorum.e2e.prepare>
       </properties>
     </profile>
-    <!-- See the root POM -->
-    <profile>
-      <id>suite</id>
-      <properties>
-        <kvorum.failures.long>true</kvorum.failures.long>
-        <kvorum.e2e.forks>3</kvorum.e2e.forks>
-        <kvorum.e2e.prepare>true</kvorum.e2e.prepare>
-      </properties>
-    </profile>
     <!-- The long form of FailuresIT: real members killed, paused, cut off, replaced, again and again -->
     <profile>
       <id>failures</id>

@@ -8,6 +8,7 @@ import io.kvorum.e2e.cluster.FailuresIT;
 import io.kvorum.e2e.cluster.SlowSyncsIT;
 import io.kvorum.server.process.MachineKindIT;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Clients, TLS and faults with the shared thread layout, and without native networking. */
 @Variant({"kvorum.testing.machine=small", "kvorum.failures.long=false"})
@@ -22,14 +23,18 @@ final class SmallMachineIT {
     final class Tls extends TlsIT {}
 
     @Nested
+    @Tag("deep")
     final class Kill extends KillIT {}
 
     @Nested
+    @Tag("deep")
     final class Failures extends FailuresIT {}
 
     @Nested
+    @Tag("deep")
     final class SlowSyncs extends SlowSyncsIT {}
 
     @Nested
+    @Tag("deep")
     final class DiskTrouble extends DiskTroubleIT {}
 }

@@ -247,6 +247,7 @@ public class FailuresIT {
 
     @Test
     @EnabledIfSystemProperty(named = LONG_FORM, matches = "true", disabledReason = "part of -Pfailures")
+    @Tag("deep")
     void rollingRestart() {
         for (TestMember member : cluster.members()) {
             assertThat(member.process().stop()).isEqualTo(143);
@@ -258,6 +259,7 @@ public class FailuresIT {
 
     @Test
     @EnabledIfSystemProperty(named = LONG_FORM, matches = "true", disabledReason = "part of -Pfailures")
+    @Tag("deep")
     void aMemberThatLostItsDataIsReplaced() {
         TestMember lost = cluster.follower();
         long id = lost.awaitStatus().getHeader().getMemberId();
@@ -271,6 +273,7 @@ public class FailuresIT {
 
     @Test
     @EnabledIfSystemProperty(named = LONG_FORM, matches = "true", disabledReason = "part of -Pfailures")
+    @Tag("deep")
     void s65_fromThreeMembersToFiveAndBack() {
         join(cluster.newMember("n4", flags()), false);
         join(cluster.newMember("n5", flags()), false);
@@ -291,6 +294,7 @@ public class FailuresIT {
 
     @RepeatedTest(12)
     @EnabledIfSystemProperty(named = LONG_FORM, matches = "true", disabledReason = "part of -Pfailures")
+    @Tag("deep")
     void oneFaultAfterTheOther(RepetitionInfo round) {
         switch (round.getCurrentRepetition() % 6) {
             case 0 -> s163_killOfTheLeader();

@@ -44,7 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each trouble hits the leader, and then a follower, of three members with the default timeouts. Applications with all endpoints run
  * through it with etcd's Go client and with Kvorum's. The test prints what they suffered. {@code kvorum.troubles.etcd} names an etcd
- * program to measure instead, and {@code kvorum.troubles.only} is a pattern of the troubles to run.
+ * program to measure instead, and {@code kvorum.troubles.only} is a pattern of the troubles or cells to run, such as
+ * {@code KILLED|FROZEN:leader}.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // the fields are set in start
@@ -82,9 +83,11 @@ final class TroubleMatrixIT {
     }
 
     static Stream<Arguments> cells() {
+        String only = System.getProperty("kvorum.troubles.only", ".*");
         return Arrays.stream(Trouble.values())
-                .filter(trouble -> trouble.name().matches(System.getProperty("kvorum.troubles.only", ".*")))
-                .flatMap(trouble -> Stream.of(Arguments.of(trouble, "leader"), Arguments.of(trouble, "follower")));
+                .flatMap(trouble -> Stream.of("leader", "follower")
+                        .filter(role -> trouble.name().matches(only) || (trouble + ":" + role).matches(only))
+                        .map(role -> Arguments.of(trouble, role)));
     }
 
     @BeforeAll

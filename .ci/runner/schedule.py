@@ -1,0 +1,91 @@
+"""Runs commands in parallel, as many as keep the cores busy."""
+
+import os
+import signal
+import subprocess
+import time
+from contextlib import suppress
+from pathlib import Path
+from typing import Callable, NamedTuple
+
+from build import CORES
+
+# Many classes mostly wait for servers, so more of them run while a core is idle. Each slot has its own range of ports.
+MOST = min(3 * CORES, 10)
+FEWEST = min(CORES + 1, MOST)
+IDLE_CORES_FOR_ANOTHER = 0.4
+SAMPLE_SECONDS = 2
+JOB_LIMIT_SECONDS = 3600
+
+
+class Job(NamedTuple):
+    name: str
+    # Takes the job's slot, from 0, and returns its command.
+    command: Callable
+    directory: Path
+    variables: dict
+    log: Path
+    # Takes the exit status, the seconds and the CPU seconds, including those of child processes.
+    finished: Callable
+
+
+class Running(NamedTuple):
+    job: Job
+    process: subprocess.Popen
+    started: float
+
+    def kill(self):
+        """Also ends the processes that the job has left behind."""
+        with suppress(ProcessLookupError):
+            os.killpg(self.process.pid, signal.SIGKILL)
+
+
+class IdleCores:
+    def __init__(self):
+        self.since, self.idle_seconds = time.monotonic(), self.read()
+
+    @staticmethod
+    def read():
+        idle, waiting_for_io = Path("/proc/stat").read_text().split()[4:6]
+        return (int(idle) + int(waiting_for_io)) / os.sysconf("SC_CLK_TCK")
+
+    def take(self):
+        """The mean number of idle cores since the last sample, or 0 if that was too recent."""
+        seconds = time.monotonic() - self.since
+        if seconds < SAMPLE_SECONDS:
+            return 0
+        before, self.since, self.idle_seconds = self.idle_seconds, self.since + seconds, self.read()
+        return (self.idle_seconds - before) / seconds
+
+
+def start(job, slot):
+    with job.log.open("w") as log:
+        process = subprocess.Popen(
+            job.command(slot), cwd=job.directory, env=job.variables, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True
+        )
+    return Running(job, process, time.monotonic())
+
+
+def run(jobs, start_within, finish_within):
+    """Runs the jobs in order, and returns those that did not start or finish within these seconds."""
+    waiting, slots, idle, begun = list(jobs), {}, IdleCores(), time.monotonic()
+    try:
+        while (elapsed := time.monotonic() - begun) < finish_within and (slots or waiting and elapsed < start_within):
+            has_room = idle.take() >= IDLE_CORES_FOR_ANOTHER and len(slots) < MOST or len(slots) < FEWEST
+            if waiting and elapsed < start_within and has_room:
+                slot = min(set(range(MOST)) - set(slots))
+                slots[slot] = start(waiting.pop(0), slot)
+            time.sleep(0.05)
+            for slot, running in list(slots.items()):
+                seconds = time.monotonic() - running.started
+                pid, status, usage = os.wait4(running.process.pid, os.WNOHANG)
+                if pid or seconds > JOB_LIMIT_SECONDS:
+                    running.kill()
+                if pid:
+                    running.process.returncode = os.waitstatus_to_exitcode(status)
+                    del slots[slot]
+                    running.job.finished(running.process.returncode, seconds, usage.ru_utime + usage.ru_stime)
+        return [running.job for running in slots.values()] + waiting
+    finally:
+        for running in slots.values():
+            running.kill()

@@ -71,7 +71,8 @@ final class MemoryStorage implements StorageBackend {
     @Override
     public StorageStats stats() {
         long bytes = open().bytes();
-        return new StorageStats(bytes, bytes, 0);
+        long pinned = rows.pinnedBytes();
+        return new StorageStats(bytes + pinned, bytes, pinned);
     }
 
     @Override

@@ -40,6 +40,9 @@ final class VersionedRows {
     private volatile long bytes;
     private volatile long count;
 
+    /** The heap of all versions but the newest of each row. */
+    private volatile long olderBytes;
+
     /** A value of a row since a batch; null if the row was removed then. */
     private static final class Version {
         private final long batch;
@@ -79,7 +82,13 @@ final class VersionedRows {
             if (keepOlder && old != null) {
                 rows.put(key, new Version(batches, value, old));
                 touched.add(new Touched(rows, key));
-            } else if (value != null) {
+                olderBytes += ROW_BYTES + size(key, old.value);
+                continue;
+            }
+            if (old != null) {
+                cutOlder(key, old);
+            }
+            if (value != null) {
                 rows.put(key, new Version(batches, value, null));
             } else {
                 rows.remove(key);
@@ -91,6 +100,13 @@ final class VersionedRows {
 
     private static long size(Bytes key, Bytes value) {
         return value == null ? 0 : key.length() + value.length();
+    }
+
+    private void cutOlder(Bytes key, Version kept) {
+        for (Version cut = kept.older; cut != null; cut = cut.older) {
+            olderBytes -= ROW_BYTES + size(key, cut.value);
+        }
+        kept.older = null;
     }
 
     private void tidy(int rowsMax) {
@@ -105,7 +121,7 @@ final class VersionedRows {
             while (seen.batch > oldest && seen.older != null) {
                 seen = seen.older;
             }
-            seen.older = null;
+            cutOlder(row.key(), seen);
             if (newest == seen && newest.value == null) {
                 row.rows().remove(row.key());
             } else if (newest != seen) {
@@ -139,6 +155,11 @@ final class VersionedRows {
 
     long bytes() {
         return bytes;
+    }
+
+    /** The heap that open snapshots keep, which {@link #heapBytes} does not include. */
+    long pinnedBytes() {
+        return snapshots.isEmpty() ? 0 : olderBytes;
     }
 
     long heapBytes() {

@@ -299,6 +299,15 @@ final class Generation {
         return pages.journalBytes();
     }
 
+    boolean hasSnapshots() {
+        return pages.hasPins();
+    }
+
+    /** The disk space that is freed with this store once {@code successor} has replaced it. */
+    long bytesNotSharedWith(Generation successor) {
+        return touchedBytes() + pages.pinnedBytes() + (values == successor.values ? 0 : values.fileBytes());
+    }
+
     long pinnedBytes() {
         return pages.pinnedBytes() + values.pinnedBytes();
     }

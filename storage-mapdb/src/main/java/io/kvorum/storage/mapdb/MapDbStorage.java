@@ -62,6 +62,7 @@ final class MapDbStorage implements StorageBackend {
     private final ReentrantLock writer = new ReentrantLock();
     private final AtomicReference<StorageException> failure = new AtomicReference<>();
     private final AtomicReference<Rebuild> rebuild = new AtomicReference<>();
+    private final ReplacedGenerations replaced = new ReplacedGenerations();
     private final Scrub scrub;
     private final ValueCollector collector;
     private final GenerationFactory factory;
@@ -388,6 +389,7 @@ final class MapDbStorage implements StorageBackend {
         Generation old = usable();
         generations.switchTo(next.directory());
         current = next;
+        replaced.add(old, next);
         delete(old);
     }
 
@@ -548,7 +550,8 @@ final class MapDbStorage implements StorageBackend {
     public StorageStats stats() {
         try (Reading reading = read()) {
             Generation generation = reading.generation();
-            return new StorageStats(generation.diskBytes(), generation.inUseBytes(), generation.pinnedBytes());
+            long pinned = generation.pinnedBytes() + replaced.pinnedBytes();
+            return new StorageStats(generation.diskBytes(), generation.inUseBytes(), pinned);
         }
     }
 

@@ -246,7 +246,9 @@ final class MapDbStorageFaultTest {
             cursor.close();
             readAll(snapshot);
             assertThat(volume.exists(old)).isTrue();
+            assertThat(storage.stats().pinned()).isPositive();
             snapshot.close();
+            assertThat(storage.stats().pinned()).isZero();
             assertThat(volume.exists(old)).isFalse();
             batches.check(storage, batches.last());
             assertThat(volume.exists(rebuilt)).isTrue();

@@ -390,7 +390,7 @@ final class RocksDbStorage implements StorageBackend {
             return new StorageStats(
                     all + unflushed,
                     store.sizes().inUse() + unflushed,
-                    Math.max(0, all - store.sizes().live()));
+                    store.sizes().pinned());
         } finally {
             store.leave();
         }

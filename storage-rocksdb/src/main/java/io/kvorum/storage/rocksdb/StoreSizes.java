@@ -32,8 +32,13 @@ final class StoreSizes {
     }
 
     /** Bytes of the SST files that belong to the current version of the database. */
-    long live() {
+    private long live() {
         return property("rocksdb.live-sst-files-size");
+    }
+
+    /** Estimated bytes that readers keep: obsolete files, and, while a snapshot is open, the deleted rows in the others. */
+    long pinned() {
+        return Math.max(0, all() - (property("rocksdb.num-snapshots") > 0 ? inUse() : live()));
     }
 
     /** Bytes of the memtables; slightly more than zero even if they are empty. */

@@ -80,6 +80,26 @@ final class RocksDbStorageTest {
     }
 
     @Test
+    void deletedRowsThatASnapshotKeepsCountAsPinned() {
+        try (StorageBackend storage = open()) {
+            SampleStorage.write(storage, 0, 1_000);
+            SampleStorage.flush(storage);
+            StorageSnapshot snapshot = storage.snapshot();
+            WriteBatch deletions = new WriteBatch();
+            for (int row = 0; row < 1_000; row++) {
+                deletions.delete(SampleStorage.ROWS, SampleStorage.key(row));
+            }
+            storage.apply(deletions);
+            SampleStorage.flush(storage);
+            Await.result(storage.defragment());
+
+            assertThat(storage.stats().pinned()).isGreaterThan(900_000);
+            snapshot.close();
+            assertThat(storage.stats().pinned()).isLessThan(100_000);
+        }
+    }
+
+    @Test
     void aSnapshotCanBeClosedWhileAnotherThreadReadsIt() {
         try (StorageBackend storage = open()) {
             for (int round = 0; round < 1_000; round++) {

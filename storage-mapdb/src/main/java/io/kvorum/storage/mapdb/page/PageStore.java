@@ -174,6 +174,11 @@ public final class PageStore implements AutoCloseable {
         return journal.length();
     }
 
+    /** Any thread. */
+    public boolean hasPins() {
+        return !pins.isEmpty();
+    }
+
     /** Bytes that open pins hold beside the store. Any thread. */
     public long pinnedBytes() {
         long sum = 0;

@@ -81,6 +81,7 @@ class KeyIndexProperties {
     }
 
     private void compact(long revision) {
+        boolean predicted = ObsoleteRevisions.exist(index, revision);
         List<String> removed = new ArrayList<>();
         byte[] position = null;
         do {
@@ -99,6 +100,8 @@ class KeyIndexProperties {
         });
         model.values().removeIf(TreeMap::isEmpty);
         assertThat(removed).containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(predicted).isEqualTo(!removed.isEmpty());
+        assertThat(ObsoleteRevisions.exist(index, revision)).isFalse();
         compacted = Math.max(compacted, revision);
     }
 

@@ -13,6 +13,7 @@ import io.kvorum.engine.cluster.KnownLeader;
 import io.kvorum.engine.cluster.TimeoutReasons;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.divergence.FingerprintSampler;
+import io.kvorum.engine.hold.Holds;
 import io.kvorum.engine.lease.CheckpointProposer;
 import io.kvorum.engine.lease.ExpiryProposer;
 import io.kvorum.engine.lease.ExpiryRate;
@@ -60,6 +61,7 @@ final class Core {
     final Proposals proposals;
     final SpaceCheck space;
     final StateMemory memory;
+    final Holds holds;
     final FingerprintSampler fingerprints;
     final ProgressMonitor progress;
     final LeaderStreams streams;
@@ -124,7 +126,9 @@ final class Core {
                 proposals,
                 () -> state.cluster().view().alarms(),
                 usableDiskBytes,
-                () -> state.cluster().view().voters().size() <= 1);
+                () -> state.cluster().view().voters().size() <= 1,
+                state.keys()::finishedCompactRevision);
+        this.holds = new Holds(runtime, config.limits(), state, space, memory);
         this.readLanes = new ReadLanes(runtime);
     }
 

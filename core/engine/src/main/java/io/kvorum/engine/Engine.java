@@ -159,7 +159,11 @@ public final class Engine {
         publication = new SelfPublication(config, runtime, core.applyLane, cluster, core.leader, core.proposals);
         peerServices = new PeerServices(config, runtime, core.applyLane, peers, cluster, core.leader);
         backups = new Backups(
-                runtime, core.applyLane, state::freeze, config.member().serverVersion());
+                runtime,
+                core.applyLane,
+                state::freeze,
+                core.holds,
+                config.member().serverVersion());
         hashes = MemberHashes.open(core, applier.hashes(), peers);
         components.add(
                 membership,
@@ -234,7 +238,7 @@ public final class Engine {
      */
     public Exports export(ExportSettings settings, PeerTransport peers) {
         PeerChannel channel = peers.channel(Exports.CHANNEL);
-        Exports added = new Exports(settings, core.runtime, core.applyLane, core.self, core.state, channel);
+        Exports added = new Exports(settings, core.runtime, core.applyLane, core.self, core.state, core.holds, channel);
         channel.receive(new MembersOnly(added::onMessage, core.state.cluster()));
         applier.onEachEntry(added::retain);
         components.add(added);

@@ -55,7 +55,7 @@ final class WatchFeed implements Component {
 
     @Override
     public CompletableFuture<?> beforeRemoval(long revision, BooleanSupplier awaited) {
-        return hub.beforeRemoval(revision, awaited);
+        return hub.beforeRemoval(revision, awaited, core.holds.onHistory());
     }
 
     @Override

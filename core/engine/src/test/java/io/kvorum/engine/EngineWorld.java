@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /** Whole engines of several members in virtual time, over a {@link SharedLog} and a simulated network. */
@@ -55,6 +56,7 @@ final class EngineWorld {
     final SharedLog log = new SharedLog(simulation);
     final Map<MemberId, Node> nodes = new TreeMap<>();
     Consumer<Node> beforeStart = node -> {};
+    ToLongFunction<StorageBackend> usableDiskBytes = storage -> Long.MAX_VALUE;
 
     /** The peer URLs of members that do not listen on the URL made from their ID. */
     final Map<MemberId, String> urls = new TreeMap<>();
@@ -163,7 +165,7 @@ final class EngineWorld {
                 settings.apply(config(id)),
                 runtime,
                 storage,
-                SnapshotLoading.BUFFERED,
+                new SnapshotLoading(false, () -> usableDiskBytes.applyAsLong(storage)),
                 peers,
                 further,
                 Optional.empty());

@@ -14,6 +14,7 @@ import io.kvorum.engine.config.Limits;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.state.access.Caller;
 import io.kvorum.state.command.Operations;
 import java.time.Duration;
@@ -50,12 +51,19 @@ public final class SpaceCheck {
     private final Supplier<List<AlarmMember>> activeAlarms;
     private final LongSupplier usableDiskBytes;
     private final BooleanSupplier isSoleVoter;
+    private final LongSupplier removedRevision;
     private final SpaceAlarmLog alarmLog = new SpaceAlarmLog();
     private volatile long usable = Long.MAX_VALUE;
     private volatile long sampled;
     private volatile long writtenSince;
+    private volatile long pinned;
+    private volatile long sampledRemoval = -1;
+    private volatile long delayedRemoval = -1;
 
-    /** @param activeAlarms of all members; any thread */
+    /**
+     * @param activeAlarms of all members; any thread
+     * @param removedRevision the last compaction revision whose rows have been removed
+     */
     public SpaceCheck(
             EngineConfig config,
             NodeRuntime runtime,
@@ -63,7 +71,8 @@ public final class SpaceCheck {
             Proposals proposals,
             Supplier<List<AlarmMember>> activeAlarms,
             LongSupplier usableDiskBytes,
-            BooleanSupplier isSoleVoter) {
+            BooleanSupplier isSoleVoter,
+            LongSupplier removedRevision) {
         this.config = config;
         this.runtime = runtime;
         this.backend = backend;
@@ -75,6 +84,7 @@ public final class SpaceCheck {
         this.activeAlarms = activeAlarms;
         this.usableDiskBytes = backend.limits().durable() ? usableDiskBytes : () -> Long.MAX_VALUE;
         this.isSoleVoter = isSoleVoter;
+        this.removedRevision = removedRevision;
         runtime.metrics()
                 .gauge(
                         "kvorum_storage_lacks_space",
@@ -85,7 +95,32 @@ public final class SpaceCheck {
 
     /** Whether the storage's disk is nearly full, as of the last measurement and the writes since. Any thread. */
     public boolean lacksDiskSpace() {
-        return usable - writtenSince < DISK_RESERVE_BYTES;
+        return diskRoomBytes() < 0;
+    }
+
+    /** The free space of the storage's disk above its reserve; negative below it. Any thread. */
+    public long diskRoomBytes() {
+        return usable - writtenSince - DISK_RESERVE_BYTES;
+    }
+
+    /** The size that counts against the quota. Any thread. */
+    public long usedBytes() {
+        return sampled + writtenSince;
+    }
+
+    /** What open storage snapshots kept at the last measurement. Any thread. */
+    public long pinnedBytes() {
+        return pinned;
+    }
+
+    /**
+     * A client has delayed the removal for this compaction revision, so its rows must not raise the alarm. They are smaller than the quota,
+     * so twice the quota still applies. Any thread.
+     *
+     * @param revision -1 ends the suspension
+     */
+    public void suspendQuotaUntilRemoved(long revision) {
+        delayedRemoval = revision;
     }
 
     /** Begins to look at the size on the apply lane, which is also the one that writes. */
@@ -100,9 +135,12 @@ public final class SpaceCheck {
 
     /** Looks the size up at once: other rows may have taken the place of all. Apply lane. */
     public void measure() {
-        sampled = backend.stats().inUse();
+        StorageStats stats = backend.stats();
+        sampled = stats.inUse();
+        pinned = stats.pinned();
         measureDisk();
         writtenSince = 0;
+        sampledRemoval = removedRevision.getAsLong();
     }
 
     private void measureDisk() {
@@ -150,9 +188,10 @@ public final class SpaceCheck {
 
     /** Whether a request of this cost does not fit any more; one that costs nothing always fits. Any thread. */
     public boolean isExceededBy(long cost) {
+        int quotas = sampledRemoval < delayedRemoval ? 2 : 1;
         return cost > 0
                 && config.limits().quotaBytes() != Limits.NO_QUOTA
-                && sampled + writtenSince + cost >= config.limits().quotaBytes();
+                && (usedBytes() + cost) / quotas >= config.limits().quotaBytes();
     }
 
     /** Refuses one whose command was applied, and was one too many. Apply lane. */

@@ -73,6 +73,13 @@ final class BackupStream {
         sink.fail(new KvorumException(reason));
     }
 
+    /** Ends it because its rows cannot be kept any longer. On the lane. */
+    void abandon(String reason) {
+        end();
+        sink.fail(KvorumException.withText(
+                StatusCode.UNAVAILABLE, "the snapshot transfer took too long: " + reason, Retry.SAFE));
+    }
+
     private void step() {
         if (over) {
             return;
@@ -86,10 +93,8 @@ final class BackupStream {
                 signal.raise();
             }
         } catch (StorageException lost) {
-            end();
             // A storage keeps old rows for readers within a bound: a client that takes hours loses them.
-            sink.fail(KvorumException.withText(
-                    StatusCode.UNAVAILABLE, "the snapshot transfer took too long: " + lost.getMessage(), Retry.SAFE));
+            abandon(lost.getMessage());
         }
     }
 

@@ -7,6 +7,8 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.etcdserverpb.SnapshotResponse;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.divergence.Divergence;
+import io.kvorum.engine.hold.Holds;
+import io.kvorum.engine.hold.SnapshotHold;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
@@ -29,6 +31,7 @@ public final class Backups implements Component {
     private final Lane applyLane;
     private final Lane lane;
     private final Supplier<FrozenState> freezing;
+    private final Holds holds;
     private final String version;
     private final AtomicInteger streams = new AtomicInteger();
 
@@ -45,11 +48,13 @@ public final class Backups implements Component {
      * @param freezing gives the state; called there
      * @param serverVersion {@code major.minor.patch} of the API
      */
-    public Backups(NodeRuntime runtime, Lane applyLane, Supplier<FrozenState> freezing, String serverVersion) {
+    public Backups(
+            NodeRuntime runtime, Lane applyLane, Supplier<FrozenState> freezing, Holds holds, String serverVersion) {
         this.applyLane = applyLane;
         this.lane = runtime.lane("backup", 16);
         this.divergenceFound = lane.signal(() -> stopAll(ErrorCode.CORRUPT));
         this.freezing = freezing;
+        this.holds = holds;
         this.version = ReleaseVersion.parse(serverVersion).orElseThrow().toString();
     }
 
@@ -61,7 +66,8 @@ public final class Backups implements Component {
         }
         boolean accepted = applyLane.offer(() -> {
             FrozenState state = freezing.get();
-            if (!lane.offer(() -> begin(context, sink, state))) {
+            SnapshotHold hold = holds.onSnapshot(Holds.Holder.DOWNLOAD);
+            if (!lane.offer(() -> begin(context, sink, state, hold))) {
                 state.rows().close();
                 refuse(sink, ErrorCode.TOO_MANY_REQUESTS);
             }
@@ -76,7 +82,7 @@ public final class Backups implements Component {
         sink.fail(new KvorumException(code));
     }
 
-    private void begin(RequestContext context, Sink<SnapshotResponse> sink, FrozenState state) {
+    private void begin(RequestContext context, Sink<SnapshotResponse> sink, FrozenState state, SnapshotHold hold) {
         if (closed || diverged) {
             state.rows().close();
             refuse(sink, closed ? ErrorCode.STOPPED : ErrorCode.CORRUPT);
@@ -85,6 +91,7 @@ public final class Backups implements Component {
         BackupStream stream = new BackupStream(lane, context, sink, state, version, this::ended);
         open.add(stream);
         stream.start();
+        hold.monitor(lane, () -> open.contains(stream), stream::abandon);
     }
 
     private void ended(BackupStream stream) {

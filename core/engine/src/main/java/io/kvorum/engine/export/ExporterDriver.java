@@ -1,5 +1,6 @@
 package io.kvorum.engine.export;
 
+import io.kvorum.engine.hold.Holds;
 import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.export.ExportedEntry;
 import io.kvorum.spi.export.Exporter;
@@ -40,6 +41,7 @@ final class ExporterDriver {
             NodeRuntime runtime,
             Lane lane,
             ReplicatedState state,
+            Holds holds,
             ExportHistory history,
             Supplier<CompletionStage<Void>> barrier,
             Runnable announce,
@@ -257,6 +259,14 @@ final class ExporterDriver {
     private FrozenSnapshot freeze(Session current, SnapshotReason reason, Optional<ExportPosition> previous) {
         FrozenSnapshot snapshot = new FrozenSnapshot(shared.state(), history.end(), reason, previous);
         current.deliver(snapshot);
+        shared.holds()
+                .onSnapshot(Holds.Holder.EXPORTER)
+                .monitor(shared.lane(), () -> !snapshot.isClosed(), shortage -> {
+                    current.fail(new IOException("its snapshot at entry "
+                            + snapshot.position().index() + " was closed, because " + shortage));
+                    // The session ends only when the exporter returns from its call, which may be blocked.
+                    snapshot.close();
+                });
         return snapshot;
     }
 

@@ -1,6 +1,7 @@
 package io.kvorum.engine.export;
 
 import io.kvorum.engine.component.Component;
+import io.kvorum.engine.hold.Holds;
 import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.spi.Bytes;
@@ -65,6 +66,7 @@ public final class Exports implements Component {
             Lane lane,
             MemberId self,
             ReplicatedState state,
+            Holds holds,
             PeerChannel channel) {
         this.runtime = runtime;
         this.lane = lane;
@@ -73,8 +75,8 @@ public final class Exports implements Component {
         this.channel = channel;
         this.history = new ExportHistory(position(state), settings.historyBytes());
         this.file = new PositionFile(settings.positions(), runtime.lane("export-positions", 16, LaneKind.WAITING));
-        ExporterDriver.Shared shared =
-                new ExporterDriver.Shared(runtime, lane, state, history, this::barrier, this::announce, this::onIdle);
+        ExporterDriver.Shared shared = new ExporterDriver.Shared(
+                runtime, lane, state, holds, history, this::barrier, this::announce, this::onIdle);
         this.drivers = new TreeMap<>(settings.exporters())
                 .entrySet().stream()
                         .map(named ->

@@ -6,13 +6,12 @@ import io.kvorum.api.answer.Rows;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.export.ExportSnapshot;
+import io.kvorum.spi.export.KeyChange;
 import io.kvorum.spi.export.SnapshotReason;
 import io.kvorum.spi.export.StateHash;
 import io.kvorum.spi.storage.KeyRange;
-import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageException;
-import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.RowHash;
 import io.kvorum.state.backup.FrozenState;
@@ -21,11 +20,16 @@ import io.kvorum.state.schema.EngineRows;
 import io.kvorum.state.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** A snapshot that is read straight from the storage, without a temporary file. Closing it never waits for a reader. */
 final class FrozenSnapshot implements ExportSnapshot {
+    private static final int PAGE_BYTES = 256 << 10;
+
     private final ReplicatedState state;
     private final FrozenState frozen;
     private final ExportPosition position;
@@ -66,47 +70,69 @@ final class FrozenSnapshot implements ExportSnapshot {
 
     @Override
     public void forEachChange(ChangeVisitor visitor) throws IOException {
-        try (Reading rows = new Reading();
-                RowCursor cursor = rows.scan(EngineRows.KEYS, KeyRange.ALL, false, Integer.MAX_VALUE)) {
-            while (cursor.next()) {
-                Bytes value = cursor.value();
-                ByteString row = UnsafeByteOperations.unsafeWrap(value.array(), value.offset(), value.length());
-                visitor.visit(RetainedEntry.keyChange(
-                        Rows.key(row), Rows.isTombstone(row) ? null : row, RevisionBytes.main(cursor.key())));
+        List<KeyChange> page = new ArrayList<>();
+        Optional<Bytes> next = Optional.of(Bytes.EMPTY);
+        while (next.isPresent()) {
+            Bytes from = next.get();
+            next = read(() -> readPage(from, page));
+            for (KeyChange change : page) {
+                visitor.visit(change);
                 requireOpen();
             }
-        } catch (StorageException failure) {
-            throw unreadable(failure);
+            page.clear();
         }
+    }
+
+    /** Returns the row at which the next page starts. */
+    private Optional<Bytes> readPage(Bytes from, List<KeyChange> page) {
+        long bytes = 0;
+        try (RowCursor cursor =
+                frozen.rows().scan(EngineRows.KEYS, new KeyRange(from, null), false, Integer.MAX_VALUE)) {
+            while (cursor.next()) {
+                if (bytes >= PAGE_BYTES) {
+                    return Optional.of(cursor.key());
+                }
+                Bytes value = cursor.value();
+                ByteString row = UnsafeByteOperations.unsafeWrap(value.array(), value.offset(), value.length());
+                page.add(RetainedEntry.keyChange(
+                        Rows.key(row), Rows.isTombstone(row) ? null : row, RevisionBytes.main(cursor.key())));
+                bytes += value.length();
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-        try (Reading rows = new Reading()) {
-            SnapshotWriter writer = new SnapshotWriter(rows, state.schema());
-            for (SnapshotWriter.Piece piece = writer.next(); piece != null; piece = writer.next()) {
-                piece.writeTo(out);
-                requireOpen();
-            }
-        } catch (StorageException failure) {
-            throw unreadable(failure);
+        SnapshotWriter writer = new SnapshotWriter(frozen.rows(), state.schema());
+        for (SnapshotWriter.Piece piece = read(writer::next); piece != null; piece = read(writer::next)) {
+            piece.writeTo(out);
         }
     }
 
     @Override
     public Optional<StateHash> hash() throws IOException {
-        Reading reading = new Reading();
-        try (reading) {
-            OptionalLong hash = state.hash(frozen, position.revision());
-            return hash.isPresent() ? Optional.of(new StateHash(RowHash.VERSION, hash.getAsLong())) : Optional.empty();
-        } catch (StorageException failure) {
-            throw unreadable(failure);
-        }
+        OptionalLong hash = read(() -> state.hash(frozen, position.revision()));
+        return hash.isPresent() ? Optional.of(new StateHash(RowHash.VERSION, hash.getAsLong())) : Optional.empty();
     }
 
-    private IOException unreadable(StorageException failure) {
-        return new IOException(
-                "cannot read the snapshot at entry " + position.index() + ": " + failure.getMessage(), failure);
+    /** Keeps the rows for the duration of a step, which must not call the exporter: a blocked exporter could then not be made to yield. */
+    private <T> T read(Supplier<T> step) throws IOException {
+        synchronized (this) {
+            requireOpen();
+            readers++;
+        }
+        try {
+            return step.get();
+        } catch (StorageException failure) {
+            throw new IOException(
+                    "cannot read the snapshot at entry " + position.index() + ": " + failure.getMessage(), failure);
+        } finally {
+            synchronized (this) {
+                readers--;
+                releaseIfUnused();
+            }
+        }
     }
 
     private void requireOpen() throws IOException {
@@ -128,39 +154,6 @@ final class FrozenSnapshot implements ExportSnapshot {
     private void releaseIfUnused() {
         if (closed && readers == 0) {
             frozen.rows().close();
-        }
-    }
-
-    /** One reader's use of the rows, which stay available until it is closed. */
-    private final class Reading implements StorageSnapshot {
-        Reading() throws IOException {
-            synchronized (FrozenSnapshot.this) {
-                requireOpen();
-                readers++;
-            }
-        }
-
-        @Override
-        public Bytes get(Keyspace keyspace, Bytes key) {
-            return frozen.rows().get(keyspace, key);
-        }
-
-        @Override
-        public RowCursor scan(Keyspace keyspace, KeyRange range, boolean descending, int limit) {
-            return frozen.rows().scan(keyspace, range, descending, limit);
-        }
-
-        @Override
-        public long approximateBytes() {
-            return frozen.rows().approximateBytes();
-        }
-
-        @Override
-        public void close() {
-            synchronized (FrozenSnapshot.this) {
-                readers--;
-                releaseIfUnused();
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.kvorum.engine.watch;
 
+import io.kvorum.engine.hold.HistoryHold;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
@@ -13,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays the removal of compacted rows until the watchers that were in sync have read them. It decides on the watch lane after the
- * compaction has been published, so every watcher that is created later sees the compaction.
+ * Delays the removal of compacted rows until the watchers that were in sync have read them, or must yield. It decides on the watch
+ * lane after the compaction has been published, so every watcher that is created later sees the compaction.
  */
 final class RemovalGate {
     private static final Logger LOG = LoggerFactory.getLogger(RemovalGate.class);
@@ -30,7 +31,8 @@ final class RemovalGate {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
-    private record Removal(long revision, BooleanSupplier awaited, long since, CompletableFuture<Void> allowed) {}
+    private record Removal(
+            long revision, BooleanSupplier awaited, HistoryHold hold, long since, CompletableFuture<Void> allowed) {}
 
     private final NodeRuntime runtime;
     private final Lane lane;
@@ -59,8 +61,9 @@ final class RemovalGate {
     }
 
     /** See {@link WatchHub#beforeRemoval}. */
-    CompletableFuture<Void> await(long revision, BooleanSupplier awaited) {
-        Removal removal = new Removal(revision, awaited, runtime.clock().nanoseconds(), new CompletableFuture<>());
+    CompletableFuture<Void> await(long revision, BooleanSupplier awaited, HistoryHold hold) {
+        Removal removal =
+                new Removal(revision, awaited, hold, runtime.clock().nanoseconds(), new CompletableFuture<>());
         checkSoon(removal);
         return removal.allowed();
     }
@@ -79,11 +82,12 @@ final class RemovalGate {
         long now = runtime.clock().nanoseconds();
         int readers = readers(removal, now);
         boolean fanOutIsBehind = live.size() > 0 && live.delivered() < removal.revision();
-        if ((fanOutIsBehind || readers > 0) && now - removal.since() < DELAY_MAX.toNanos()) {
+        boolean expired = now - removal.since() >= DELAY_MAX.toNanos();
+        if (!expired && (fanOutIsBehind || (readers > 0 && removal.hold().extend()))) {
             runtime.schedule(lane, CHECK_INTERVAL, () -> checkSoon(removal));
             return;
         }
-        if (readers > 0) {
+        if (expired && readers > 0) {
             LOG.warn(
                     "removing the history before revision {}: {} watch streams have not caught up with it in {} minutes, and their"
                             + " slow watchers will be cancelled",

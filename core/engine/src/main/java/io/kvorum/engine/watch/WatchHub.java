@@ -11,6 +11,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.engine.hold.HistoryHold;
 import io.kvorum.engine.watch.delivery.HomeDelivery;
 import io.kvorum.engine.watch.delivery.SendTimes;
 import io.kvorum.engine.watch.delivery.StreamOutbox;
@@ -169,8 +170,8 @@ public final class WatchHub implements Watch {
      *
      * @param awaited whether a request waits for the removal; called on the watch lane
      */
-    public CompletableFuture<Void> beforeRemoval(long revision, BooleanSupplier awaited) {
-        return removals.await(revision, awaited);
+    public CompletableFuture<Void> beforeRemoval(long revision, BooleanSupplier awaited, HistoryHold hold) {
+        return removals.await(revision, awaited, hold);
     }
 
     /** A snapshot was installed and published: watchers go on from where they were (R191). Any lane. */

@@ -1,0 +1,387 @@
+package io.kvorum.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kvorum.api.Maintenance;
+import io.kvorum.api.NodeHealth;
+import io.kvorum.api.Watch;
+import io.kvorum.api.answer.RangeStreamAnswer;
+import io.kvorum.api.answer.WatchAnswer;
+import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.StatusCode;
+import io.kvorum.api.etcdserverpb.SnapshotRequest;
+import io.kvorum.api.etcdserverpb.SnapshotResponse;
+import io.kvorum.api.etcdserverpb.WatchRequest;
+import io.kvorum.engine.config.EngineConfig;
+import io.kvorum.engine.config.Limits;
+import io.kvorum.engine.export.ExportSettings;
+import io.kvorum.memory.MemoryPlugin;
+import io.kvorum.spi.MemberId;
+import io.kvorum.spi.config.Config;
+import io.kvorum.spi.export.ExportSnapshot;
+import io.kvorum.spi.export.SnapshotReason;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageContext;
+import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.storage.StorageFactory;
+import io.kvorum.spi.storage.StorageLimits;
+import io.kvorum.state.mvcc.CheckpointFiles;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each kind of slow client against each limit. The writers never notice, and the client pays only if that frees what is short. */
+@Tag("slow")
+final class SlowClientsTest {
+    private static final long LIMIT_BYTES = 16 << 20;
+    private static final long DISK_RESERVE_BYTES = 64 << 20;
+    private static final String VALUE = "v".repeat(100_000);
+
+    /** Each round writes a megabyte. */
+    private static final int ROUNDS = 24;
+
+    /** More responses than a watch stream buffers. */
+    private static final int BACKLOG = 1_500;
+
+    enum Limit {
+        QUOTA,
+        DISK,
+        MEMORY,
+        NONE
+    }
+
+    private final RecordingExporter exporter = new RecordingExporter(Duration.ofMillis(10));
+    private final StreamAnswers<WatchAnswer> watcher = new StreamAnswers<>();
+    private EngineWorld world;
+    private KeyCalls keys;
+    private Limit limit;
+    private long diskBytes = DISK_RESERVE_BYTES + LIMIT_BYTES;
+
+    @ParameterizedTest
+    @CsvSource({"QUOTA, 1", "QUOTA, 2", "DISK, 1", "DISK, 2", "MEMORY, 1", "MEMORY, 2"})
+    void aWatcherYieldsOnALeaderAndOnAFollower(Limit tight, int member) {
+        start(tight, member);
+        watch(member);
+        rewrite(ROUNDS);
+
+        assertThat(isWatcherCompacted()).isTrue();
+        assertThat(world.node(member).runtime().metrics().count("kvorum_holds_released_total", "holder", "watcher"))
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWatcherSurvivesWhileThereIsRoom(Limit tight) {
+        start(tight, 1);
+        watch(1);
+        int rounds = tight == Limit.NONE ? ROUNDS : 4;
+        rewrite(rounds);
+
+        assertThat(isWatcherCompacted()).isFalse();
+        assertThat(watcher.elements.stream()
+                        .mapToInt(one -> one.toMessage().getEventsCount())
+                        .sum())
+                .isEqualTo(BACKLOG + 10 * rounds);
+    }
+
+    @Test
+    void aWatcherSurvivesInAStoreThatIsMostlyFullButDoesNotGrow() {
+        start(Limit.QUOTA, 1);
+        watch(1);
+        create(140);
+        keys.compact(keys.put("k0", "").getHeader().getRevision());
+        world.run(Duration.ofSeconds(2));
+
+        assertThat(isWatcherCompacted()).isFalse();
+    }
+
+    @Test
+    void aWatcherSurvivesACompactionThatFreesNothingAndTheQuotaStillApplies() {
+        start(Limit.QUOTA, 1);
+        watch(1);
+        create(100);
+        keys.compact(keys.revision());
+
+        assertThatThrownBy(() -> create(80)).hasMessageContaining("database space exceeded");
+        assertThat(isWatcherCompacted()).isFalse();
+    }
+
+    @Test
+    void aBurstThatOutrunsTheRemovalRaisesNoAlarmAndTheQuotaAppliesAgainAfterwards() {
+        start(Limit.QUOTA, 1);
+        watch(1);
+        IntStream.range(0, 130).forEach(i -> keys.put("k", VALUE));
+        keys.compact(keys.revision());
+        world.run(Duration.ofSeconds(1));
+
+        IntStream.range(0, 60)
+                .mapToObj(i ->
+                        world.begin(keys.kv()::put, KeyCalls.putting("k", VALUE).build(), EngineWorld.CALLER))
+                .toList()
+                .forEach(put -> {
+                    world.simulation.runUntil(put::isOver, EngineWorld.PATIENCE);
+                    assertThat(put.get()).isNotNull();
+                });
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(isWatcherCompacted()).isTrue();
+        assertThat(world.node(1).service(NodeHealth.class).alarms()).isEmpty();
+        assertThatThrownBy(() -> create(110)).hasMessageContaining("database space exceeded");
+    }
+
+    @Test
+    void aWatcherYieldsWhenAnotherProgramFillsTheDisk() {
+        start(Limit.DISK, 1);
+        watch(1);
+        rewrite(4);
+        diskBytes = DISK_RESERVE_BYTES;
+        world.run(Duration.ofSeconds(1));
+
+        assertThat(isWatcherCompacted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUOTA, false", "DISK, true", "MEMORY, true", "NONE, false"})
+    void aDownloadYieldsToTheDiskAndToMemory(Limit tight, boolean yields) {
+        start(tight, 1);
+        StreamAnswers<SnapshotResponse> download = download();
+        rewrite(ROUNDS);
+        readAll(download);
+
+        assertThat(download.completed).isEqualTo(!yields);
+        if (yields) {
+            assertThat(download.failure.status()).isEqualTo(StatusCode.UNAVAILABLE);
+            assertThat(download.failure).hasMessageContaining(tight == Limit.DISK ? "disk" : "--state-memory-bytes");
+        }
+    }
+
+    @Test
+    void aDownloadThatKeepsNextToNothingSurvivesAFullDisk() {
+        start(Limit.DISK, 1);
+        StreamAnswers<SnapshotResponse> download = download();
+        rewrite(1);
+        diskBytes = 0;
+        world.run(Duration.ofSeconds(2));
+        readAll(download);
+
+        assertThat(download.completed).isTrue();
+    }
+
+    @Test
+    void aDownloadDoesNotPayForAnOlderOne() {
+        start(Limit.DISK, 1);
+        StreamAnswers<SnapshotResponse> older = download();
+        rewrite(6);
+        StreamAnswers<SnapshotResponse> newer = download();
+        rewrite(3);
+        readAll(newer);
+
+        assertThat(older.failure).isNotNull();
+        assertThat(newer.completed).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStreamedRangeHoldsNothingBack(Limit tight) {
+        start(tight, 1);
+        create(20);
+        StreamAnswers<RangeStreamAnswer> range = new StreamAnswers<>();
+        range.room = 1;
+        keys.kv().rangeStream(EngineWorld.CALLER, KeyCalls.everything().build(), range);
+        rewrite(ROUNDS);
+        readAll(range);
+
+        assertThat(range.failure.is(ErrorCode.COMPACTED)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUOTA, false", "DISK, true", "MEMORY, true", "NONE, false"})
+    void anExporterYieldsToTheDiskAndToMemory(Limit tight, boolean yields) throws IOException {
+        ExportSnapshot snapshot = export(tight);
+        rewrite(ROUNDS);
+
+        assertThat(world.node(1).runtime().metrics().count("kvorum_exporter_failures_total", "exporter", "test"))
+                .isEqualTo(yields ? 1 : 0);
+        if (yields) {
+            assertThatThrownBy(() -> snapshot.forEachChange(change -> {})).isInstanceOf(IOException.class);
+        } else {
+            List<Long> revisions = new ArrayList<>();
+            snapshot.forEachChange(change -> revisions.add(change.revision()));
+            assertThat(revisions).hasSize(30).isSorted().doesNotHaveDuplicates();
+        }
+        assertThat(exporter.keys())
+                .as("the next session continues without a gap")
+                .hasSize(30 + 10 * ROUNDS);
+        assertThat(exporter.reasons()).containsExactly(SnapshotReason.NEW, SnapshotReason.REQUESTED);
+    }
+
+    /** The writes run inside the exporter's callback, as they do while its destination blocks. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anExporterThatIsBlockedInTheMiddleOfASnapshotYieldsAndItsReadFails(boolean asStream) {
+        ExportSnapshot snapshot = export(Limit.DISK);
+        OutputStream blocked = new OutputStream() {
+            @Override
+            public void write(int unused) {
+                rewrite(ROUNDS);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                write(0);
+            }
+        };
+
+        assertThatThrownBy(() -> {
+                    if (asStream) {
+                        snapshot.writeTo(blocked);
+                    } else {
+                        snapshot.forEachChange(change -> blocked.write(0));
+                    }
+                })
+                .isInstanceOf(IOException.class);
+    }
+
+    private void start(Limit tight, int members) {
+        limit = tight;
+        world = EngineWorld.of(members, config -> config, 0);
+        keys = new KeyCalls(world, members);
+        if (tight == Limit.DISK) {
+            world.usableDiskBytes = storage -> diskBytes - storage.stats().onDisk();
+        }
+        world.beforeStart = node -> node.engine()
+                .export(
+                        new ExportSettings(
+                                Map.of("test", exporter),
+                                64 << 20,
+                                CheckpointFiles.inMemory().full()),
+                        node.peers());
+        for (int id = 1; id <= members; id++) {
+            world.start(new MemberId(id), this::withLimit, new Storage(), List.of());
+        }
+        world.run(Duration.ofSeconds(6));
+        exporter.snapshots.forEach(ExportSnapshot::close);
+    }
+
+    private EngineConfig withLimit(EngineConfig config) {
+        long quota = limit == Limit.QUOTA ? LIMIT_BYTES : Limits.NO_QUOTA;
+        long memory = limit == Limit.MEMORY ? LIMIT_BYTES : Long.MAX_VALUE;
+        return new EngineConfig(
+                config.member(),
+                config.timing(),
+                new Limits(1 << 20, 128, quota, 0, memory),
+                config.compaction(),
+                config.reconfiguration(),
+                config.authentication(),
+                config.upkeep());
+    }
+
+    /** Writes without compacting, and fails if a write is rejected. */
+    private void create(int count) {
+        long first = keys.revision() - 1;
+        for (int i = 0; i < count; i++) {
+            putSlowly("k" + (first + i));
+        }
+    }
+
+    /** Rewrites ten keys and compacts, at 5 MB/s, and fails if a write is rejected. The watcher takes one response per round. */
+    private void rewrite(int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            for (int key = 0; key < 10; key++) {
+                putSlowly("k" + key);
+            }
+            keys.compact(keys.revision());
+            watcher.read(watcher.elements.size() + 1);
+            for (EngineWorld.Node node : world.nodes.values()) {
+                assertThat(node.service(NodeHealth.class).alarms()).isEmpty();
+                if (limit == Limit.DISK || limit == Limit.MEMORY) {
+                    assertThat(node.storage().stats().onDisk()).isLessThan(LIMIT_BYTES);
+                }
+            }
+        }
+    }
+
+    private void putSlowly(String key) {
+        keys.put(key, VALUE);
+        world.run(Duration.ofMillis(20));
+    }
+
+    /** Starts a watcher that was in sync, and has fallen behind. */
+    private void watch(int member) {
+        watcher.room = 1;
+        world.node(member)
+                .service(Watch.class)
+                .open(EngineWorld.CALLER, watcher)
+                .request(WatchRequest.newBuilder()
+                        .setCreateRequest(WatchedMember.ofPrefix("k"))
+                        .build());
+        world.simulation.settle();
+        IntStream.range(0, BACKLOG).forEach(i -> keys.put("k-" + i, ""));
+    }
+
+    private boolean isWatcherCompacted() {
+        readAll(watcher);
+        return watcher.elements.get(watcher.elements.size() - 1).compactRevision() > 0;
+    }
+
+    private StreamAnswers<SnapshotResponse> download() {
+        StreamAnswers<SnapshotResponse> download = new StreamAnswers<>();
+        download.room = 0;
+        world.node(1)
+                .service(Maintenance.class)
+                .snapshot(EngineWorld.CALLER, SnapshotRequest.getDefaultInstance(), download);
+        world.run(Duration.ofMillis(100));
+        return download;
+    }
+
+    /** Returns an open snapshot with 30 changes. */
+    private ExportSnapshot export(Limit tight) {
+        start(tight, 1);
+        create(30);
+        exporter.session().requestSnapshot();
+        world.run(Duration.ofSeconds(1));
+        return exporter.snapshots.get(1);
+    }
+
+    private void readAll(StreamAnswers<?> stream) {
+        stream.read(Integer.MAX_VALUE);
+        world.run(Duration.ofSeconds(1));
+    }
+
+    /** The in-memory storage. Unless memory is the limit, its rows count as being on a disk. */
+    private final class Storage implements StorageFactory {
+        @Override
+        public String name() {
+            return "test";
+        }
+
+        @Override
+        public StorageBackend create(Config config, StorageContext context) {
+            StorageBackend rows = new MemoryPlugin().storageFactories().get(0).create(config, context);
+            return limit == Limit.MEMORY
+                    ? rows
+                    : new StorageDecorator(rows) {
+                        @Override
+                        public long heapBytes() {
+                            return 0;
+                        }
+
+                        @Override
+                        public StorageLimits limits() {
+                            return new StorageLimits(Integer.MAX_VALUE, true);
+                        }
+                    };
+        }
+    }
+}

@@ -14,7 +14,8 @@ public interface Metrics {
 
     /**
      * A number that is read when somebody looks. {@code value} must not block; a gauge of the same name and labels is
-     * replaced.
+     * replaced. If {@code value} throws, the server leaves that sample out. It runs on the reader's thread, except for a
+     * service (SVC-16).
      */
     void gauge(String name, String help, DoubleSupplier value, String... labels);
 

@@ -18,7 +18,10 @@ import java.util.function.Consumer;
  */
 @Experimental
 public interface ServiceContext {
-    /** The clock, lanes and metrics. A task that throws an exception on one of these lanes stops the member, unlike on {@link #executor}. */
+    /**
+     * The clock, lanes and metrics. Gauges are computed on the service's thread (SVC-16). A task that throws an exception on one of these lanes
+     * stops the member, unlike on {@link #executor}.
+     */
     NodeRuntime runtime();
 
     /**

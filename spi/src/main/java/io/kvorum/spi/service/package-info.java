@@ -27,6 +27,8 @@
  * <tr><td>SVC-11</td><td>A local user's call or stream keeps its identity after its token has expired. It loses that identity when the user
  * is deleted or gets a new password.</td></tr>
  * <tr><td>SVC-12</td><td>Calls that are pending in one method do not cause calls of another method to be refused.</td></tr>
+ * <tr><td>SVC-16</td><td>Gauges are computed on the service's thread. A gauge that throws an exception loses only its sample, and a blocked
+ * service does not block {@code /metrics}.</td></tr>
  * </table>
  */
 @NullMarked

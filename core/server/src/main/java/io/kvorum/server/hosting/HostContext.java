@@ -6,6 +6,7 @@ import io.kvorum.engine.Engine;
 import io.kvorum.engine.auth.KnownCaller;
 import io.kvorum.engine.call.Calls;
 import io.kvorum.engine.call.KnownContext;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.service.ServiceContext;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The context of one service. Its timers and notices run only between {@link #start} and {@link #close}. */
+/** The context of one service. Its timers, notices and gauges run only between {@link #start} and {@link #close}. */
 final class HostContext implements ServiceContext, AutoCloseable {
     final ServiceLane lane;
     private final NodeRuntime runtime;
@@ -33,10 +34,13 @@ final class HostContext implements ServiceContext, AutoCloseable {
     private @Nullable List<Runnable> early = new ArrayList<>();
 
     /** @param builtIn the member's own RPCs, behind its interceptors */
-    HostContext(ServiceLane lane, NodeRuntime runtime, Engine engine, Calls builtIn) {
+    HostContext(ServiceLane lane, ThreadedNodeRuntime runtime, Engine engine, Calls builtIn) {
         KnownCaller own = KnownCaller.ofService(lane.name);
         this.lane = lane;
-        this.runtime = runtime;
+        this.runtime = new ServiceRuntime(
+                runtime,
+                runtime.metricsConfinedTo(
+                        "the service \"" + lane.name + "\"", this::computeGauges, lane.failures::count));
         this.engine = engine;
         this.innerCalls = new InnerCalls(lane, own);
         this.services = builtIn.behind(innerCalls).services().build().withFallback(() -> allServices);
@@ -65,6 +69,15 @@ final class HostContext implements ServiceContext, AutoCloseable {
             early.add(task);
         } else if (!closed) {
             task.run();
+        }
+    }
+
+    /** A service that reads the metrics itself would otherwise wait for its own thread. */
+    private void computeGauges(Runnable task) {
+        if (lane.isCurrent()) {
+            whileOpen(task);
+        } else {
+            executor().execute(() -> whileOpen(task));
         }
     }
 

@@ -9,8 +9,8 @@ import io.kvorum.server.config.setting.PartSettings;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
 import io.kvorum.server.runtime.OpenResources;
+import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.service.Service;
 import io.kvorum.spi.service.ServiceFactory;
 import io.kvorum.spi.service.ServiceRpcs;
@@ -31,7 +31,7 @@ public final class PluginServices {
             Engine engine,
             Calls builtIn,
             Configuration configuration,
-            NodeRuntime runtime,
+            ThreadedNodeRuntime runtime,
             OpenResources resources,
             ServiceShutdown shutdown) {
         List<Rpc<?, ?, ?>> served = new ArrayList<>(builtIn.services().build().rpcs());

@@ -51,6 +51,11 @@ final class ServiceFailures {
         }
     }
 
+    /** For an exception that is logged elsewhere. */
+    void count() {
+        count.increment();
+    }
+
     void onOwnUserDenied(String user) {
         if (isDue(user)) {
             LOG.warn(

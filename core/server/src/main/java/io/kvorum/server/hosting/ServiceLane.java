@@ -2,6 +2,7 @@ package io.kvorum.server.hosting;
 
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.runtime.Signal;
@@ -37,6 +38,7 @@ final class ServiceLane {
 
     private final Consumer<Runnable> asPlugin;
     private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
+    private final Lane lane;
     private final Signal signal;
 
     private record Task(Runnable work, Consumer<KvorumException> onFailure) {}
@@ -47,7 +49,8 @@ final class ServiceLane {
         this.clock = runtime.clock();
         this.failures = new ServiceFailures(name, runtime);
         this.asPlugin = asPlugin;
-        this.signal = runtime.lane("service-" + name, 1, LaneKind.WAITING).signal(this::work);
+        this.lane = runtime.lane("service-" + name, 1, LaneKind.WAITING);
+        this.signal = lane.signal(this::work);
         runtime.metrics()
                 .gauge(
                         "kvorum_service_pending_bytes",
@@ -61,6 +64,10 @@ final class ServiceLane {
     void execute(Runnable work, Consumer<KvorumException> onFailure) {
         tasks.add(new Task(work, onFailure));
         signal.raise();
+    }
+
+    boolean isCurrent() {
+        return lane.isCurrent();
     }
 
     private void work() {

@@ -4,10 +4,11 @@ import io.kvorum.spi.runtime.Metrics.Counter;
 import io.kvorum.spi.runtime.Metrics.Histogram;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
 /** All meters of one name. */
 final class MeterFamily {
@@ -47,7 +48,7 @@ final class MeterFamily {
         return (Counter) meters.computeIfAbsent(labels, absent -> new AddingCounter(new LongAdder()));
     }
 
-    void gauge(LabelSet labels, DoubleSupplier value) {
+    void gauge(LabelSet labels, Supplier<OptionalDouble> value) {
         meters.put(labels, new Reading(value));
     }
 
@@ -115,10 +116,10 @@ final class MeterFamily {
         }
     }
 
-    private record Reading(DoubleSupplier value) implements Meter {
+    private record Reading(Supplier<OptionalDouble> value) implements Meter {
         @Override
         public void write(String name, LabelSet labels, StringBuilder page) {
-            writeLine(page, name, labels.inBraces(), format(value.getAsDouble()));
+            value.get().ifPresent(sample -> writeLine(page, name, labels.inBraces(), format(sample)));
         }
     }
 

@@ -1,11 +1,17 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Metrics;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -18,7 +24,22 @@ import java.util.regex.Pattern;
 final class NodeMetrics implements Metrics {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*");
 
+    final GaugeFailures gaugeFailures;
+
+    private final Clock clock;
     private final Map<String, MeterFamily> families = new ConcurrentHashMap<>();
+    private final List<ConfinedMetrics> confined = new CopyOnWriteArrayList<>();
+
+    NodeMetrics(Clock clock) {
+        this.clock = clock;
+        this.gaugeFailures = new GaugeFailures(clock);
+    }
+
+    Metrics confinedTo(String owner, Executor thread, Runnable onException) {
+        ConfinedMetrics view = new ConfinedMetrics(this, clock, owner, thread, onException);
+        confined.add(view);
+        return view;
+    }
 
     @Override
     public Counter counter(String name, String help, String... labels) {
@@ -27,12 +48,17 @@ final class NodeMetrics implements Metrics {
 
     @Override
     public void gauge(String name, String help, DoubleSupplier value, String... labels) {
+        optionalGauge(name, help, () -> gaugeFailures.sample(name, value), labels);
+    }
+
+    /** @param value does not throw; an empty sample is left out */
+    void optionalGauge(String name, String help, Supplier<OptionalDouble> value, String... labels) {
         family(name, help, MeterType.GAUGE).gauge(LabelSet.of(labels), value);
     }
 
     /** A counter that is kept elsewhere: shown as one, read when somebody looks. */
     void counterFrom(String name, String help, DoubleSupplier value, String... labels) {
-        family(name, help, MeterType.COUNTER).gauge(LabelSet.of(labels), value);
+        family(name, help, MeterType.COUNTER).gauge(LabelSet.of(labels), () -> gaugeFailures.sample(name, value));
     }
 
     @Override
@@ -72,6 +98,9 @@ final class NodeMetrics implements Metrics {
 
     @Override
     public String exposition() {
+        // All requests come first, so that the waits overlap.
+        confined.forEach(ConfinedMetrics::requestSamples);
+        confined.forEach(ConfinedMetrics::awaitSamples);
         StringBuilder page = new StringBuilder(32_768);
         new TreeMap<>(families).values().forEach(family -> family.write(page));
         return page.toString();

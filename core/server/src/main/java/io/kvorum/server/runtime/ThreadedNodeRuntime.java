@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -43,7 +44,7 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
     private final LanePlacement placement;
     private final MemoryBudget clientMemory;
     private final Clock clock;
-    private final NodeMetrics metrics = new NodeMetrics();
+    private final NodeMetrics metrics;
     private final SecureRandom secureRandom = new SecureRandom();
     private final Map<String, ThreadLane> lanes = new ConcurrentHashMap<>();
     private final Map<String, LaneThread> threads = new ConcurrentHashMap<>();
@@ -99,6 +100,11 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
         this.placement = new LanePlacement(cores);
         this.clientMemory = clientMemory;
         this.clock = clock;
+        this.metrics = new NodeMetrics(clock);
+        metrics.counterFrom(
+                "kvorum_gauge_failures_total",
+                "Samples that were left out because a gauge threw an exception, or was not computed in time.",
+                metrics.gaugeFailures::count);
     }
 
     @Override
@@ -215,6 +221,16 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
     @Override
     public Metrics metrics() {
         return metrics;
+    }
+
+    /**
+     * The same metrics for a component that uses no locks. The gauges that it registers there are computed on its own thread.
+     *
+     * @param owner names the component in the log
+     * @param onException runs on that thread when a gauge has thrown an exception
+     */
+    public Metrics metricsConfinedTo(String owner, Executor thread, Runnable onException) {
+        return metrics.confinedTo(owner, thread, onException);
     }
 
     /** Removes every time series that has a label with this value. Any thread. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 
 final class NodeMetricsTest {
-    private final NodeMetrics metrics = new NodeMetrics();
+    private final NodeMetrics metrics = new NodeMetrics(SystemClock.INSTANCE);
 
     @Test
     void boundsAreWrittenAsPrometheusClientsWriteThem() {

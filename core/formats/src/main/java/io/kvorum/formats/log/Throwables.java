@@ -1,0 +1,24 @@
+package io.kvorum.formats.log;
+
+import java.io.PrintWriter;
+import java.io.Writer;
+
+/** Prepares a plug-in's exceptions for the log. */
+public final class Throwables {
+    private Throwables() {}
+
+    /**
+     * Returns the failure itself, or a substitute with its type's name and stack trace if printing it throws. An exception's
+     * {@code getMessage} is the plug-in's code too, and a logger runs it on a thread of the member.
+     */
+    public static Throwable printable(Throwable failure) {
+        try {
+            failure.printStackTrace(new PrintWriter(Writer.nullWriter()));
+            return failure;
+        } catch (Throwable unprintable) {
+            Throwable substitute = new RuntimeException(failure.getClass().getName() + ", which cannot be printed");
+            substitute.setStackTrace(failure.getStackTrace());
+            return substitute;
+        }
+    }
+}

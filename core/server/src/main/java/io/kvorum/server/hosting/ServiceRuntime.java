@@ -1,0 +1,71 @@
+package io.kvorum.server.hosting;
+
+import io.kvorum.spi.runtime.Cancellable;
+import io.kvorum.spi.runtime.Clock;
+import io.kvorum.spi.runtime.Lane;
+import io.kvorum.spi.runtime.LaneKind;
+import io.kvorum.spi.runtime.MemoryBudget;
+import io.kvorum.spi.runtime.Metrics;
+import io.kvorum.spi.runtime.NodeRuntime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** The member's runtime, with metrics whose gauges are computed on a service's thread (SVC-16). */
+record ServiceRuntime(NodeRuntime member, Metrics metrics) implements NodeRuntime {
+    @Override
+    public Clock clock() {
+        return member.clock();
+    }
+
+    @Override
+    public Lane lane(String name, int capacity) {
+        return member.lane(name, capacity);
+    }
+
+    @Override
+    public Lane lane(String name, int capacity, LaneKind kind) {
+        return member.lane(name, capacity, kind);
+    }
+
+    @Override
+    public int parallelism() {
+        return member.parallelism();
+    }
+
+    @Override
+    public Cancellable schedule(Lane lane, Duration delay, Runnable task) {
+        return member.schedule(lane, delay, task);
+    }
+
+    @Override
+    public RandomGenerator random(String purpose) {
+        return member.random(purpose);
+    }
+
+    @Override
+    public RandomGenerator secureRandom() {
+        return member.secureRandom();
+    }
+
+    @Override
+    public MemoryBudget clientMemory() {
+        return member.clientMemory();
+    }
+
+    @Override
+    public Path directory() {
+        return member.directory();
+    }
+
+    @Override
+    public void halt(String reason, Throwable cause) {
+        member.halt(reason, cause);
+    }
+
+    @Override
+    public Optional<String> stuckLane() {
+        return member.stuckLane();
+    }
+}

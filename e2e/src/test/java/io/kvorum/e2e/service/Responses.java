@@ -29,7 +29,9 @@ final class Responses implements Sink<StringValue> {
     }
 
     @Override
-    public void onReady(Runnable signal) {}
+    public void onReady(Runnable signal) {
+        signal.run(); // A transport may signal without need.
+    }
 
     @Override
     public void complete() {

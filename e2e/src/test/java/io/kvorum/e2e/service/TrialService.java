@@ -73,7 +73,7 @@ final class TrialService implements Service {
 
     @Override
     public List<Rpc<?, ?, ?>> rpcs() {
-        var trial = new RpcService<>(descriptor(), TrialService.class);
+        var trial = new RpcService<>(descriptor(name), TrialService.class);
         StringValue text = StringValue.getDefaultInstance();
         return List.of(
                 trial.unary("Wait", Need.NOTHING, text, TrialService::await),
@@ -120,7 +120,7 @@ final class TrialService implements Service {
         };
     }
 
-    private ServiceDescriptor descriptor() {
+    static ServiceDescriptor descriptor(String name) {
         FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder()
                 .setName(name + ".proto")
                 .setPackage(name)

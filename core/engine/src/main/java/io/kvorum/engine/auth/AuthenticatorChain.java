@@ -6,9 +6,11 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.engine.async.Completions;
+import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.auth.Authenticator;
 import io.kvorum.spi.auth.Credential;
+import io.kvorum.spi.auth.Identity;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +51,16 @@ final class AuthenticatorChain {
     private boolean closed;
 
     private record Link(
-            String name, Authenticator authenticator, Lane lane, Metrics.Counter failures, AtomicLong nextLogNanos) {}
+            String name, Authenticator authenticator, Lane lane, Metrics.Counter failures, AtomicLong nextLogNanos) {
+        CompletionStage<Optional<Identity>> authenticate(Credential credential) {
+            try {
+                return authenticator.authenticate(credential);
+            } catch (Throwable failure) {
+                // A stage that caught it would read its message.
+                return CompletableFuture.failedStage(Throwables.printable(failure));
+            }
+        }
+    }
 
     /** @param authenticators by name, in the order in which they are tried */
     AuthenticatorChain(Map<String, Authenticator> authenticators, NodeRuntime runtime) {
@@ -174,9 +186,9 @@ final class AuthenticatorChain {
             if (finished) {
                 return;
             }
-            // Inside a stage, anything that the plug-in throws, and a null result, become a failure.
+            // Inside a stage, a null result becomes a failure.
             CompletableFuture.completedFuture(credential)
-                    .thenCompose(link.authenticator()::authenticate)
+                    .thenCompose(link::authenticate)
                     .thenApply(result -> result.map(identity -> OutsideUser.of(link.name(), identity))
                             .filter(user ->
                                     user.expiresMilliseconds() > runtime.clock().wallMilliseconds()))

@@ -1,5 +1,6 @@
 package io.kvorum.engine.export;
 
+import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.export.Exporter;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.Signal;
@@ -51,7 +52,7 @@ final class ExporterLane {
         try {
             current.call().run(exporter);
         } catch (Throwable failure) {
-            current.onFailure().accept(failure);
+            current.onFailure().accept(Throwables.printable(failure));
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -1,5 +1,6 @@
 package io.kvorum.engine.export;
 
+import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.export.ExportPosition;
 import io.kvorum.spi.export.ExportSession;
 import io.kvorum.spi.runtime.Signal;
@@ -57,7 +58,7 @@ final class Session implements ExportSession {
 
     @Override
     public void fail(Throwable cause) {
-        failure.compareAndSet(null, Objects.requireNonNull(cause));
+        failure.compareAndSet(null, Throwables.printable(Objects.requireNonNull(cause)));
         changed.raise();
     }
 

@@ -5,6 +5,7 @@ import io.kvorum.api.CancelActions;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.engine.call.ForwardingContext;
+import io.kvorum.engine.call.GuardedMemory;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -21,6 +22,10 @@ final class ServiceCall extends ForwardingContext {
     private final Consumer<KvorumException> onFailure;
     private final Kind kind;
     private final CallMemory memory;
+
+    /** Where the member completes inner calls, before their results move to the lane. */
+    private final Executor innerHome;
+
     private volatile Registration link = () -> {};
 
     /** @param onFailure ends the call with an error; on the lane */
@@ -30,23 +35,38 @@ final class ServiceCall extends ForwardingContext {
             CancelActions cancellation,
             Consumer<KvorumException> onFailure,
             Kind kind,
-            CallMemory memory) {
+            CallMemory memory,
+            Executor innerHome) {
         super(caller, cancellation);
         this.lane = lane;
         this.onFailure = onFailure;
         this.kind = kind;
         this.memory = memory;
+        this.innerHome = innerHome;
     }
 
     static ServiceCall of(Kind kind, RequestContext caller, ServiceLane lane, Consumer<KvorumException> onFailure) {
-        ServiceCall call = new ServiceCall(caller, lane, new CancelActions(), onFailure, kind, caller.memory());
+        return of(kind, caller, lane, onFailure, caller.homeExecutor());
+    }
+
+    private static ServiceCall of(
+            Kind kind,
+            RequestContext caller,
+            ServiceLane lane,
+            Consumer<KvorumException> onFailure,
+            Executor innerHome) {
+        ServiceCall call =
+                new ServiceCall(caller, lane, new CancelActions(), onFailure, kind, caller.memory(), innerHome);
         caller.onCancel(call::cancel);
         return call;
     }
 
-    /** For a context that the service has made itself, where no client waits for an error. */
+    /**
+     * For a context that the service has made itself, where no client waits for an error. Its executor is not used, because the thread that
+     * applies the log would call it.
+     */
     static ServiceCall background(RequestContext context, ServiceLane lane) {
-        return of(Kind.UNARY, context, lane, lane.failures::onBackgroundError);
+        return of(Kind.UNARY, context, lane, lane.failures::onBackgroundError, Runnable::run);
     }
 
     /**
@@ -59,7 +79,8 @@ final class ServiceCall extends ForwardingContext {
                 new CancelActions(),
                 this::fail,
                 Kind.INNER,
-                kind == Kind.STREAM ? new BorrowedMemory(memory) : memory);
+                kind == Kind.STREAM ? new BorrowedMemory(memory) : memory,
+                innerHome);
         inner.link = cancellation.add(inner::cancel);
         return inner;
     }
@@ -97,16 +118,17 @@ final class ServiceCall extends ForwardingContext {
 
     @Override
     public RequestContext detached() {
-        return new ServiceCall(wrapped.detached(), lane, new CancelActions(), onFailure, kind, CallMemory.UNBOUNDED);
+        return new ServiceCall(
+                wrapped.detached(), lane, new CancelActions(), onFailure, kind, CallMemory.UNBOUNDED, innerHome);
     }
 
     @Override
     public Executor homeExecutor() {
-        return kind == Kind.INNER ? wrapped.homeExecutor() : this::execute;
+        return kind == Kind.INNER ? innerHome : this::execute;
     }
 
     @Override
     public CallMemory memory() {
-        return memory;
+        return kind == Kind.INNER ? memory : new GuardedMemory(memory, this::execute);
     }
 }

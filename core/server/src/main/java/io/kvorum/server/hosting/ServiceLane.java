@@ -1,6 +1,7 @@
 package io.kvorum.server.hosting;
 
 import io.kvorum.api.error.KvorumException;
+import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.runtime.Clock;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.runtime.LaneKind;
@@ -93,7 +94,7 @@ final class ServiceLane {
         } catch (OutOfMemoryError fatal) {
             throw fatal;
         } catch (Throwable failure) {
-            onFailure.accept(failures.onException(failure));
+            onFailure.accept(failures.onException(Throwables.printable(failure)));
         }
     }
 

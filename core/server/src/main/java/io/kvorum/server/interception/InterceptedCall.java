@@ -26,6 +26,7 @@ final class InterceptedCall {
     private final String method;
     private final Call.Kind kind;
     private final RequestContext context;
+    private final GuardedContext guarded;
     private final @Nullable Object request;
 
     /** Guarded by this object; not modified once there is an outcome. */
@@ -34,11 +35,12 @@ final class InterceptedCall {
     private @Nullable Outcome outcome;
 
     InterceptedCall(
-            InterceptorChain chain, String method, Call.Kind kind, RequestContext context, @Nullable Object request) {
+            InterceptorChain chain, String method, Call.Kind kind, GuardedContext guarded, @Nullable Object request) {
         this.chain = chain;
         this.method = method;
         this.kind = kind;
-        this.context = context;
+        this.context = guarded.unguarded();
+        this.guarded = guarded;
         this.request = request;
     }
 
@@ -121,20 +123,8 @@ final class InterceptedCall {
         }
 
         void run() {
-            try {
-                link.interceptor().intercept(this);
-            } catch (KvorumException error) {
-                if (decided.get()) {
-                    log(error);
-                }
-                refuse(error);
-            } catch (Exception | LinkageError | AssertionError | StackOverflowError failure) {
-                log(failure);
-                refuse(KvorumException.withText(
-                        StatusCode.INTERNAL,
-                        "the interceptor \"" + link.name() + "\" failed; see the member's log",
-                        Retry.NEVER));
-            }
+            guarded.setUndecided(this);
+            GuardedContext.guard(() -> link.interceptor().intercept(this), this::onThrown);
             if (!decided.get()) {
                 RequestContext.Registration registration =
                         context.onCancel(() -> refuse(ErrorCode.CONTEXT_CANCELED.exception()));
@@ -142,33 +132,49 @@ final class InterceptedCall {
             }
         }
 
+        private void onThrown(Throwable failure) {
+            if (failure instanceof KvorumException error && !decided.get()) {
+                refuse(error);
+                return;
+            }
+            log(failure);
+            refuse(KvorumException.withText(
+                    StatusCode.INTERNAL,
+                    "the interceptor \"" + link.name() + "\" failed; see the member's log",
+                    Retry.NEVER));
+        }
+
         private void log(Throwable failure) {
             LOG.error("the interceptor \"{}\" threw an exception while handling {}", link.name(), method, failure);
         }
 
+        /** Returns whether this is the first decision. */
+        private boolean decide() {
+            boolean first = decided.compareAndSet(false, true);
+            if (first) {
+                guarded.setUndecided(null);
+            }
+            return first;
+        }
+
         @Override
         public void proceed() {
-            if (decided.compareAndSet(false, true)) {
+            if (decide()) {
                 advance(index + 1, service, refusal);
             }
         }
 
         @Override
         public void refuse(KvorumException error) {
-            if (decided.compareAndSet(false, true)) {
+            if (decide()) {
                 refusal.accept(error);
             }
         }
 
         @Override
         public void onEnd(Consumer<Outcome> listener) {
-            addListener(result -> {
-                try {
-                    listener.accept(result);
-                } catch (Exception | LinkageError | AssertionError | StackOverflowError failure) {
-                    log(failure); // If rethrown on the apply lane, it would stop the member.
-                }
-            });
+            // On the apply lane, an exception would stop the member.
+            addListener(result -> GuardedContext.guard(() -> listener.accept(result), this::log));
         }
 
         @Override
@@ -183,7 +189,7 @@ final class InterceptedCall {
 
         @Override
         public RequestContext context() {
-            return context;
+            return guarded;
         }
 
         @Override

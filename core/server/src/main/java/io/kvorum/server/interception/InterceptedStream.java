@@ -32,6 +32,7 @@ class InterceptedStream<Q extends MessageLite, A> implements ClientStream<Q> {
     private final InterceptorChain chain;
     private final String method;
     private final RequestContext context;
+    private final GuardedContext guarded;
     private final InterceptedCall opening;
     private final EndableStream<A> sink;
 
@@ -52,7 +53,8 @@ class InterceptedStream<Q extends MessageLite, A> implements ClientStream<Q> {
         this.chain = chain;
         this.method = method;
         this.context = context;
-        this.opening = new InterceptedCall(chain, method, Call.Kind.STREAM, context, null);
+        this.guarded = new GuardedContext(context);
+        this.opening = new InterceptedCall(chain, method, Call.Kind.STREAM, guarded, null);
         this.sink = opening.observe(client);
     }
 
@@ -95,7 +97,7 @@ class InterceptedStream<Q extends MessageLite, A> implements ClientStream<Q> {
 
     private void intercept(Q request) {
         deciding = true;
-        InterceptedCall call = new InterceptedCall(chain, method, Call.Kind.STREAM_REQUEST, context, request);
+        InterceptedCall call = new InterceptedCall(chain, method, Call.Kind.STREAM_REQUEST, guarded, request);
         call.start(
                 () -> resume(() -> {
                     call.end(closed ? Outcome.failure(ErrorCode.CONTEXT_CANCELED.exception()) : Outcome.success());

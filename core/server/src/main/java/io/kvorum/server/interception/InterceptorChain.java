@@ -51,7 +51,7 @@ record InterceptorChain(List<Link> links, Function<RequestContext, String> users
             @Nullable Object request,
             Reply<A> reply,
             Consumer<Reply<A>> service) {
-        InterceptedCall call = new InterceptedCall(this, method, Call.Kind.UNARY, context, request);
+        InterceptedCall call = new InterceptedCall(this, method, Call.Kind.UNARY, new GuardedContext(context), request);
         Reply<A> observed = Reply.of(
                 response -> {
                     call.end(Outcome.success(response));
@@ -66,7 +66,8 @@ record InterceptorChain(List<Link> links, Function<RequestContext, String> users
 
     <A> void serverStream(
             String method, RequestContext context, Object request, Sink<A> sink, Consumer<Sink<A>> service) {
-        InterceptedCall call = new InterceptedCall(this, method, Call.Kind.STREAM, context, request);
+        InterceptedCall call =
+                new InterceptedCall(this, method, Call.Kind.STREAM, new GuardedContext(context), request);
         call.endOnCancel();
         Sink<A> observed = call.observe(sink);
         call.start(() -> service.accept(observed), observed::fail);

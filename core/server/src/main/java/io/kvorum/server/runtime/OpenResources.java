@@ -1,6 +1,7 @@
 package io.kvorum.server.runtime;
 
 import io.kvorum.formats.log.LogFields;
+import io.kvorum.formats.log.Throwables;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -67,7 +68,7 @@ public final class OpenResources implements AutoCloseable {
             closeable.close();
             return Optional.empty();
         } catch (Throwable failure) {
-            return Optional.of(failure);
+            return Optional.of(Throwables.printable(failure));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.kvorum.tls;
 
 import io.kvorum.formats.KeyPairs;
+import io.kvorum.spi.tls.InvalidDates;
 import io.kvorum.spi.tls.TlsCredentials;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -10,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -102,9 +104,21 @@ final class CredentialsReader {
     }
 
     private void warnOfDates(NamedFile file, X509Certificate certificate) {
-        CertificateDates.problem(certificate)
-                .ifPresent(dates -> warnings.add(
-                        "the certificate in " + file + " " + dates + ": clients and peers will reject it"));
+        InvalidDates.of(certificate)
+                .ifPresent(dates -> warnings.add("the certificate in " + file + " " + dates.description()
+                        + ": clients and peers will reject it"));
+    }
+
+    /** The JDK does not check the dates of a trusted certificate, so only programs that do would reveal the problem. */
+    private void warnOfCaDates(NamedFile bundle, List<X509Certificate> trusted) {
+        String invalid = trusted.stream()
+                .flatMap(ca -> InvalidDates.of(ca).stream())
+                .map(dates -> "\"" + dates.certificate().getSubjectX500Principal() + "\" " + dates.description())
+                .collect(Collectors.joining(", "));
+        if (!invalid.isEmpty()) {
+            warnings.add("in " + bundle + ", the CA certificate " + invalid
+                    + ": this member still trusts it, but etcd's clients do not; replace or remove it");
+        }
     }
 
     private X509ExtendedTrustManager authorities() throws WrongFileException {
@@ -112,7 +126,7 @@ final class CredentialsReader {
             return trustManager(null);
         }
         List<X509Certificate> certificates = contents.of(listed.file()).certificates();
-        CertificateDates.bundleWarning(listed.file(), certificates).ifPresent(warnings::add);
+        warnOfCaDates(listed.file(), certificates);
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);

@@ -1,5 +1,6 @@
 package io.kvorum.tls;
 
+import io.kvorum.spi.tls.InvalidDates;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
@@ -56,9 +57,9 @@ final class RefusedCertificate extends CertificateException {
         for (int i = 0; i < chain.length; i++) {
             X509Certificate certificate = chain[i];
             String which = i == 0 ? "it " : "its CA certificate " + name(certificate.getSubjectX500Principal()) + " ";
-            Optional<String> dates = CertificateDates.problem(certificate);
+            Optional<InvalidDates> dates = InvalidDates.of(certificate);
             if (dates.isPresent()) {
-                return which + dates.get();
+                return which + dates.get().description();
             }
         }
         Throwable root = rejection;

@@ -76,15 +76,13 @@ public final class HandshakeFailure {
      * @return empty if the failure is unrelated to TLS
      */
     public static Optional<String> reason(Throwable failure, X509Certificate... shown) {
-        Set<Throwable> chain = new LinkedHashSet<>();
-        Throwable next = failure;
-        while (next != null && chain.add(next)) {
-            next = next.getCause();
-        }
+        Set<Throwable> chain = causes(failure);
         // A local certificate check gives the most precise reason; the outermost exception names the certificate.
         return chain.stream()
                 .filter(CertificateException.class::isInstance)
-                .map(rejection -> invalidDates(rejection).orElseGet(() -> oneLine(rejection)))
+                .map(rejection -> failedDateCheck(rejection)
+                        .map(HandshakeFailure::describedDates)
+                        .orElseGet(() -> oneLine(rejection)))
                 .findFirst()
                 .or(() -> chain.stream()
                         .filter(SSLException.class::isInstance)
@@ -92,20 +90,51 @@ public final class HandshakeFailure {
                         .map(inmost -> translated(inmost, shown)));
     }
 
-    /** Replaces the JDK's "validity check failed", which names neither the certificate nor the date. */
-    private static Optional<String> invalidDates(Throwable rejection) {
-        if (!oneLine(rejection).endsWith("validity check failed")
-                || !(rejection.getCause() instanceof CertPathValidatorException path)
-                || path.getIndex() < 0
-                || !(path.getCertPath().getCertificates().get(path.getIndex()) instanceof X509Certificate invalid)) {
-            return Optional.empty();
+    /**
+     * The certificate in the other side's chain that the JDK's trust manager rejected for its dates.
+     *
+     * @param failure of a connection or call; its causes are also examined
+     * @return empty if the failure has another reason
+     * @since 1.16
+     */
+    public static Optional<InvalidDates> invalidDates(Throwable failure) {
+        return causes(failure).stream()
+                .flatMap(cause -> failedDateCheck(cause).stream())
+                .findFirst()
+                .map(HandshakeFailure::dates);
+    }
+
+    private static Set<Throwable> causes(Throwable failure) {
+        Set<Throwable> chain = new LinkedHashSet<>();
+        Throwable next = failure;
+        while (next != null && chain.add(next)) {
+            next = next.getCause();
         }
-        String name = String.valueOf(invalid.getSubjectX500Principal()).replaceAll("\\p{Cntrl}", "?");
-        String dates = path.getReason() == BasicReason.NOT_YET_VALID
-                ? "is not valid before " + invalid.getNotBefore().toInstant()
-                : "expired on " + invalid.getNotAfter().toInstant();
-        return Optional.of(
-                "the other side's " + (path.getIndex() == 0 ? "" : "CA ") + "certificate \"" + name + "\" " + dates);
+        return chain;
+    }
+
+    private static Optional<CertPathValidatorException> failedDateCheck(Throwable rejection) {
+        return oneLine(rejection).endsWith("validity check failed")
+                        && rejection.getCause() instanceof CertPathValidatorException path
+                        && path.getIndex() >= 0
+                        && path.getCertPath().getCertificates().get(path.getIndex()) instanceof X509Certificate
+                ? Optional.of(path)
+                : Optional.empty();
+    }
+
+    private static InvalidDates dates(CertPathValidatorException path) {
+        return new InvalidDates(
+                (X509Certificate) path.getCertPath().getCertificates().get(path.getIndex()),
+                path.getReason() != BasicReason.NOT_YET_VALID);
+    }
+
+    /** Replaces the JDK's "validity check failed", which names neither the certificate nor the date. */
+    private static String describedDates(CertPathValidatorException path) {
+        InvalidDates dates = dates(path);
+        String name =
+                String.valueOf(dates.certificate().getSubjectX500Principal()).replaceAll("\\p{Cntrl}", "?");
+        return "the other side's " + (path.getIndex() == 0 ? "" : "CA ") + "certificate \"" + name + "\" "
+                + dates.description();
     }
 
     private static String translated(Throwable failure, X509Certificate... shown) {

@@ -1,5 +1,6 @@
 package io.kvorum.client;
 
+import io.kvorum.client.http2.CertificateRequests;
 import io.kvorum.client.http2.Dial;
 import io.kvorum.client.http2.Endpoint;
 import io.kvorum.formats.CertificateNames;
@@ -31,6 +32,7 @@ final class ClientTls implements Dial.Tls {
 
     private final TlsOptions options;
     private final Consumer<String> warnings;
+    private final CertificateRequests requests = new CertificateRequests();
 
     // Guarded by this
     private @Nullable SSLContext context;
@@ -61,7 +63,7 @@ final class ClientTls implements Dial.Tls {
 
     private SSLContext load() {
         KeyManager keys = options.ownKeys();
-        SSLContext loaded = options.context(keys);
+        SSLContext loaded = options.context(requests.recording(keys));
         ownKeys = keys;
         return loaded;
     }
@@ -94,6 +96,11 @@ final class ClientTls implements Dial.Tls {
     }
 
     @Override
+    public void onFailure(IOException failure) {
+        requests.attachTo(failure);
+    }
+
+    @Override
     public Socket handshake(Socket socket, Endpoint endpoint) throws IOException {
         String expected = options.serverName().isEmpty() ? endpoint.serverName() : options.serverName();
         SSLSocket transport =
@@ -117,6 +124,7 @@ final class ClientTls implements Dial.Tls {
             try {
                 CertificateNames.verify(transport.getSession().getPeerCertificates()[0], expected);
             } catch (CertificateException otherName) {
+                requests.reset(); // this side ends the connection
                 throw new SSLException(otherName);
             }
         }

@@ -4,6 +4,7 @@ import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.client.error.EtcdException;
+import io.kvorum.client.http2.CertificateRequest;
 import io.kvorum.client.http2.Deadline;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -174,7 +175,7 @@ enum Remedy {
 
     /** Whether TLS has failed before the request was sent. */
     static boolean isRejectedHandshake(EtcdException failure) {
-        return isTlsFailure(failure) && failure.retry() == Retry.SAFE;
+        return (isTlsFailure(failure) || CertificateRequest.in(failure).isPresent()) && failure.retry() == Retry.SAFE;
     }
 
     private static boolean isTimeout(EtcdException failure) {

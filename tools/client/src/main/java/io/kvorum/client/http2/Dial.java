@@ -32,6 +32,9 @@ public final class Dial {
     /** Secures the connections of an endpoint that uses TLS. */
     public interface Tls {
         Socket handshake(Socket socket, Endpoint endpoint) throws IOException;
+
+        /** The attempt on this thread has failed. With TLS 1.3, a server rejects a client certificate only after the handshake. */
+        void onFailure(IOException failure);
     }
 
     public Dial(Endpoint endpoint, Tls tls) {
@@ -136,6 +139,7 @@ public final class Dial {
                                 endpoint.authority(),
                                 endpoint.secure()));
             } catch (IOException unreachable) {
+                tls.onFailure(unreachable);
                 failed(socket, unreachable);
             } catch (RuntimeException unsupported) {
                 failed(socket, new IOException(unsupported));

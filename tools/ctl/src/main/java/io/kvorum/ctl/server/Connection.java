@@ -145,11 +145,7 @@ public record Connection(
         if (tls.isWanted()) {
             builder.tls(tls.options(directory));
         }
-        return new Server(
-                builder.build(),
-                largestRequest == 0 ? REQUEST_BYTES : largestRequest,
-                retriesUnreachable,
-                new ConnectionAdvice(directory, tls.certificate));
+        return new Server(builder.build(), largestRequest == 0 ? REQUEST_BYTES : largestRequest, retriesUnreachable);
     }
 
     private record WarningPrinter(@Nullable Output output) implements Consumer<String> {

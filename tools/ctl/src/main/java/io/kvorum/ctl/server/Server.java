@@ -20,28 +20,21 @@ public final class Server implements AutoCloseable {
     private final int largestRequest;
     private final boolean retriesUnreachable;
     private final boolean isLent;
-    private final ConnectionAdvice advice;
 
-    Server(EtcdClient client, int largestRequest, boolean retriesUnreachable, ConnectionAdvice advice) {
-        this(client, largestRequest, retriesUnreachable, false, advice);
+    Server(EtcdClient client, int largestRequest, boolean retriesUnreachable) {
+        this(client, largestRequest, retriesUnreachable, false);
     }
 
-    private Server(
-            EtcdClient client,
-            int largestRequest,
-            boolean retriesUnreachable,
-            boolean isLent,
-            ConnectionAdvice advice) {
+    private Server(EtcdClient client, int largestRequest, boolean retriesUnreachable, boolean isLent) {
         this.client = client;
         this.largestRequest = largestRequest;
         this.retriesUnreachable = retriesUnreachable;
         this.isLent = isLent;
-        this.advice = advice;
     }
 
     /** The same connection for a command that must not close it. */
     Server unclosable() {
-        return new Server(client, largestRequest, retriesUnreachable, true, advice);
+        return new Server(client, largestRequest, retriesUnreachable, true);
     }
 
     /**
@@ -123,7 +116,7 @@ public final class Server implements AutoCloseable {
 
     /** The same connection for a command that is already running: its calls retry until a server is reachable again. */
     public Server persistent() {
-        return new Server(client.persistent(), largestRequest, true, true, advice);
+        return new Server(client.persistent(), largestRequest, true, true);
     }
 
     /** The client, without a timeout, for watches and leases. Translate its errors with {@link #failure}. */
@@ -146,8 +139,14 @@ public final class Server implements AutoCloseable {
         return new ServerFailure(
                 "",
                 failure.retry() == Retry.SAFE
-                        ? "no server is available: " + advice.addTo(failure.text())
+                        ? "no server is available: " + withAdvice(failure)
                         : failure.text() + ". If the command writes, it may still have taken effect");
+    }
+
+    private static String withAdvice(EtcdException failure) {
+        return ConnectionAdvice.V3
+                .forCertificate(failure.text(), failure)
+                .orElse(failure.text() + ". Use --endpoints=HOST:PORT to connect to other servers");
     }
 
     @Override

@@ -5,6 +5,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Output;
+import io.kvorum.client.http2.CertificateRequests;
+import io.kvorum.client.http2.Failures;
+import io.kvorum.ctl.server.ConnectionAdvice;
 import io.kvorum.formats.CertificateNames;
 import io.kvorum.formats.ServerUrl;
 import io.kvorum.spi.tls.HandshakeFailure;
@@ -16,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -28,19 +32,27 @@ final class Http {
     private final Output error;
     private final int timeoutMillis;
     private final @Nullable SSLSocketFactory tls;
+    private final CertificateRequests requests;
     private final boolean printsCurl;
     private List<String> endpoints;
     private String credentials = "";
-    private String certificateProblem = "";
 
     /**
      * @param timeoutMillis the connect and read timeout; watches have no read timeout
+     * @param requests records the handshakes of {@code tls}
      * @param printsCurl whether to print each request as a curl command
      */
-    Http(List<String> endpoints, int timeoutMillis, @Nullable SSLSocketFactory tls, boolean printsCurl, Output error) {
+    Http(
+            List<String> endpoints,
+            int timeoutMillis,
+            @Nullable SSLSocketFactory tls,
+            CertificateRequests requests,
+            boolean printsCurl,
+            Output error) {
         this.endpoints = endpoints;
         this.timeoutMillis = timeoutMillis;
         this.tls = tls;
+        this.requests = requests;
         this.printsCurl = printsCurl;
         this.error = error;
     }
@@ -55,11 +67,6 @@ final class Http {
     void logIn(String user, String password) {
         credentials =
                 "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Adds this sentence to each failure to reach an {@code https} endpoint. */
-    void blameCertificate(String problem) {
-        certificateProblem = ". " + problem;
     }
 
     List<String> endpoints() {
@@ -80,14 +87,13 @@ final class Http {
     Answer send(String method, String path, String form, boolean waits) {
         List<String> problems = new ArrayList<>();
         for (String endpoint : endpoints) {
+            requests.reset();
             try {
                 return send(endpoint, method, path, form, waits);
             } catch (IOException unreached) {
                 ServerUrl url = ServerUrl.parse(endpoint);
-                String reason = HandshakeFailure.reason(unreached)
-                        .orElse(String.valueOf(unreached.getMessage()).toLowerCase(java.util.Locale.ROOT));
                 problems.add("error #" + problems.size() + ": dial tcp " + url.host() + ":" + url.port() + ": connect: "
-                        + reason + (endpoint.startsWith("https:") ? certificateProblem : ""));
+                        + reason(unreached));
             }
         }
         String all = String.join("\n", problems);
@@ -95,6 +101,14 @@ final class Http {
                 SERVER_ERROR,
                 " client: etcd cluster is unavailable or misconfigured; " + String.join("; ", problems) + "\n\n" + all
                         + "\n");
+    }
+
+    private String reason(IOException failure) {
+        requests.attachTo(failure);
+        return ConnectionAdvice.V2
+                .forCertificate(Failures.reason(failure), failure)
+                .or(() -> HandshakeFailure.reason(failure))
+                .orElse(String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT));
     }
 
     private Answer send(String endpoint, String method, String path, String form, boolean waits) throws IOException {
@@ -121,6 +135,7 @@ final class Http {
             connection.getOutputStream().write(form.getBytes(StandardCharsets.UTF_8));
         }
         int status = connection.getResponseCode();
+        requests.reset(); // the server has accepted this client
         InputStream content = status < 400 ? connection.getInputStream() : connection.getErrorStream();
         String body = content == null ? "" : new String(content.readAllBytes(), StandardCharsets.UTF_8);
         if (status >= 400) {

@@ -2,14 +2,18 @@ package io.kvorum.ctl.v2;
 
 import io.kvorum.cli.Failure;
 import io.kvorum.cli.Invocation;
-import io.kvorum.client.TlsOptions;
-import io.kvorum.ctl.server.ClientCertificate;
+import io.kvorum.client.http2.CertificateRequests;
+import io.kvorum.client.http2.PemFiles;
 import io.kvorum.ctl.v2.Options.Kind;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a command line for the v2 API. */
@@ -194,10 +198,9 @@ public final class V2 {
         }
         boolean printsCurl = global.isOn("debug");
         int timeoutMillis = (int) (io.kvorum.cli.text.Durations.nanoseconds(global.text("timeout", "2s")) / 1_000_000);
-        Http http = new Http(endpoints, Math.max(1, timeoutMillis), tls(global), printsCurl, invocation.error());
-        ClientCertificate.invalidDates(
-                        invocation.file(setting(global, "cert-file", "ETCDCTL_CERT_FILE")), "--cert-file")
-                .ifPresent(http::blameCertificate);
+        CertificateRequests requests = new CertificateRequests();
+        Http http = new Http(
+                endpoints, Math.max(1, timeoutMillis), tls(global, requests), requests, printsCurl, invocation.error());
         String user = setting(global, "username", "ETCDCTL_USERNAME");
         if (!user.isEmpty()) {
             int colon = user.indexOf(':');
@@ -246,23 +249,24 @@ public final class V2 {
         return "";
     }
 
-    private @Nullable SSLSocketFactory tls(Options global) {
+    private @Nullable SSLSocketFactory tls(Options global, CertificateRequests requests) {
         String certificate = setting(global, "cert-file", "ETCDCTL_CERT_FILE");
         String key = setting(global, "key-file", "ETCDCTL_KEY_FILE");
         String caFile = setting(global, "ca-file", "ETCDCTL_CA_FILE");
         if (certificate.isEmpty() && caFile.isEmpty()) {
             return null;
         }
-        TlsOptions options = TlsOptions.usual();
-        if (!certificate.isEmpty()) {
-            options = options.withCertificate(invocation.file(certificate), invocation.file(key));
-        }
-        if (!caFile.isEmpty()) {
-            options = options.withAuthorities(invocation.file(caFile));
-        }
         try {
-            return options.context().getSocketFactory();
-        } catch (IllegalArgumentException unusable) {
+            KeyManager keys = certificate.isEmpty()
+                    ? null
+                    : PemFiles.keyManager(invocation.file(certificate), invocation.file(key));
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(
+                    new KeyManager[] {requests.recording(keys)},
+                    caFile.isEmpty() ? null : new TrustManager[] {PemFiles.trustManager(invocation.file(caFile))},
+                    null);
+            return context.getSocketFactory();
+        } catch (IllegalArgumentException | GeneralSecurityException unusable) {
             throw Members.plain(String.valueOf(unusable.getMessage()));
         }
     }

@@ -20,20 +20,23 @@ public record CtlResult(int status, String out, String error) {
     }
 
     static CtlResult run(Map<String, String> environment, InputStream in, String endpoints, String... arguments) {
+        return run("kvorumctl", environment, in, endpoints, arguments);
+    }
+
+    /** As through a link named {@code etcdctl}. */
+    static CtlResult runAsEtcdctl(String endpoints, String... arguments) {
+        return run("etcdctl", Map.of(), InputStream.nullInputStream(), endpoints, arguments);
+    }
+
+    private static CtlResult run(
+            String name, Map<String, String> environment, InputStream in, String endpoints, String... arguments) {
         List<String> words = new ArrayList<>(List.of("--endpoints=" + endpoints));
         words.addAll(List.of(arguments));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         Output standard = Output.standard(out);
         int status = Program.run(new Invocation(
-                "kvorumctl",
-                words,
-                environment,
-                Path.of(""),
-                in,
-                standard,
-                Output.error(error, standard),
-                new NoProcess()));
+                name, words, environment, Path.of(""), in, standard, Output.error(error, standard), new NoProcess()));
         return new CtlResult(status, out.toString(UTF_8), error.toString(UTF_8));
     }
 }

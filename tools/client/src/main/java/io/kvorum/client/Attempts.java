@@ -3,6 +3,7 @@ package io.kvorum.client;
 import io.kvorum.api.error.Retry;
 import io.kvorum.client.error.EtcdException;
 import io.kvorum.client.http2.Deadline;
+import java.net.SocketTimeoutException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ final class Attempts {
     private int failures;
     private boolean worthAnotherRound;
     private @Nullable EtcdException tlsFailure;
+    private @Nullable EtcdException connectFailure;
 
     Attempts(Calls calls, boolean persistent) {
         this.calls = calls;
@@ -49,6 +51,10 @@ final class Attempts {
         if (Remedy.isRejectedHandshake(failure)) {
             tlsFailure = failure;
         }
+        boolean cutShort = deadline.passed() && failure.getCause() instanceof SocketTimeoutException;
+        if (persistent && !cutShort && Remedy.of(failure) == Remedy.UNREACHED) {
+            connectFailure = failure;
+        }
         if (Remedy.of(failure).isRefusal()) {
             refusing.add(member);
             triedInRound.remove(member);
@@ -73,8 +79,12 @@ final class Attempts {
         return again && deadline.left() > pause && calls.pause(pause);
     }
 
-    /** A wrong certificate says more than that another endpoint is unreachable. */
+    /**
+     * A wrong certificate says more than that another endpoint is unreachable. And the last attempt of a persistent call may time out only
+     * because little time was left for it.
+     */
     EtcdException failureToReport(EtcdException last) {
-        return tlsFailure != null && last.code().isEmpty() && last.retry() == Retry.SAFE ? tlsFailure : last;
+        EtcdException earlier = tlsFailure != null ? tlsFailure : connectFailure;
+        return earlier != null && last.code().isEmpty() && last.retry() == Retry.SAFE ? earlier : last;
     }
 }

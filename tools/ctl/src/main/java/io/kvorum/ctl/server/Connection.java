@@ -125,11 +125,12 @@ public record Connection(
      * Creates the client, which connects on its first call.
      *
      * @param retriesUnreachable whether to retry unreachable servers until the timeout expires
-     * @param warnings where streams report that they cannot reconnect; null to discard that
+     * @param error receives the connection error behind a timeout if {@code retriesUnreachable} is set, and otherwise the warnings of
+     *     streams that cannot reconnect; null to discard them
      * @throws ServerFailure if there is no endpoint
      * @throws IllegalArgumentException if a TLS file is unusable
      */
-    public Server open(boolean retriesUnreachable, @Nullable Output warnings) {
+    public Server open(boolean retriesUnreachable, @Nullable Output error) {
         if (endpoints.isEmpty()) {
             throw new ServerFailure("", "etcdclient: no available endpoints");
         }
@@ -141,11 +142,15 @@ public record Connection(
                 .balanced(false)
                 .user(user, password)
                 .token(token)
-                .warnings(new WarningPrinter(warnings));
+                .warnings(new WarningPrinter(retriesUnreachable ? null : error));
         if (tls.isWanted()) {
             builder.tls(tls.options(directory));
         }
-        return new Server(builder.build(), largestRequest == 0 ? REQUEST_BYTES : largestRequest, retriesUnreachable);
+        return new Server(
+                builder.build(),
+                largestRequest == 0 ? REQUEST_BYTES : largestRequest,
+                retriesUnreachable,
+                retriesUnreachable ? error : null);
     }
 
     private record WarningPrinter(@Nullable Output output) implements Consumer<String> {

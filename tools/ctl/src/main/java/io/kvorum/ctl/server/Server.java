@@ -4,12 +4,17 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
+import io.kvorum.cli.Output;
 import io.kvorum.client.AnswerStream;
 import io.kvorum.client.EtcdClient;
 import io.kvorum.client.MethodCalls.ResponseReader;
 import io.kvorum.client.error.EtcdException;
+import io.kvorum.formats.JsonLine;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A command's connection to the cluster, through any endpoint that responds. Thread-safe. */
 public final class Server implements AutoCloseable {
@@ -20,21 +25,25 @@ public final class Server implements AutoCloseable {
     private final int largestRequest;
     private final boolean retriesUnreachable;
     private final boolean isLent;
+    private final @Nullable Output log;
 
-    Server(EtcdClient client, int largestRequest, boolean retriesUnreachable) {
-        this(client, largestRequest, retriesUnreachable, false);
+    /** @param log receives the connection error behind a timeout; null to discard it */
+    Server(EtcdClient client, int largestRequest, boolean retriesUnreachable, @Nullable Output log) {
+        this(client, largestRequest, retriesUnreachable, false, log);
     }
 
-    private Server(EtcdClient client, int largestRequest, boolean retriesUnreachable, boolean isLent) {
+    private Server(
+            EtcdClient client, int largestRequest, boolean retriesUnreachable, boolean isLent, @Nullable Output log) {
         this.client = client;
         this.largestRequest = largestRequest;
         this.retriesUnreachable = retriesUnreachable;
         this.isLent = isLent;
+        this.log = log;
     }
 
     /** The same connection for a command that must not close it. */
     Server unclosable() {
-        return new Server(client, largestRequest, retriesUnreachable, true);
+        return new Server(client, largestRequest, retriesUnreachable, true, log);
     }
 
     /**
@@ -116,7 +125,7 @@ public final class Server implements AutoCloseable {
 
     /** The same connection for a command that is already running: its calls retry until a server is reachable again. */
     public Server persistent() {
-        return new Server(client.persistent(), largestRequest, true, true);
+        return new Server(client.persistent(), largestRequest, true, true, log);
     }
 
     /** The client, without a timeout, for watches and leases. Translate its errors with {@link #failure}. */
@@ -124,12 +133,15 @@ public final class Server implements AutoCloseable {
         return client.within(Duration.ZERO);
     }
 
-    /** Translates an error of the client. Under the name etcdctl, an unreachable server is reported only as a timeout (T32). */
+    /** Translates an error of the client. Under the name etcdctl, an unreachable server is logged, and returned as a timeout (T32). */
     public ServerFailure failure(EtcdException failure) {
         boolean unreachable =
                 failure.status() == StatusCode.UNAVAILABLE && failure.code().isEmpty();
         // A write that may have been applied was not retried, so it has not timed out.
         boolean timedOut = retriesUnreachable && unreachable && failure.retry() == Retry.SAFE;
+        if (timedOut && log != null) {
+            log.print(logLine(failure));
+        }
         if (timedOut || failure.status() == StatusCode.DEADLINE_EXCEEDED) {
             return ServerFailure.timeout();
         }
@@ -141,6 +153,16 @@ public final class Server implements AutoCloseable {
                 failure.retry() == Retry.SAFE
                         ? "no server is available: " + withAdvice(failure)
                         : failure.text() + ". If the command writes, it may still have taken effect");
+    }
+
+    /** In the format of etcdctl's own log lines (T10), which scripts already skip. */
+    private static String logLine(EtcdException failure) {
+        return new JsonLine()
+                .text("level", "warn")
+                .text("ts", Instant.now().truncatedTo(ChronoUnit.MICROS).toString())
+                .text("msg", "no server is available")
+                .text("error", withAdvice(failure))
+                .end();
     }
 
     private static String withAdvice(EtcdException failure) {

@@ -106,7 +106,7 @@ public final class ConnectionFlags {
         try {
             return invocation.process() instanceof ServerPool.Owner owner
                     ? owner.pool().get(connection, () -> connection.open(invocation.isExact(), null))
-                    : connection.open(invocation.isExact(), invocation.isExact() ? null : invocation.error());
+                    : connection.open(invocation.isExact(), invocation.error());
         } catch (ServerFailure missing) {
             throw new Failure(Failure.BAD_CONNECTION, missing.message());
         } catch (IllegalArgumentException unusable) {

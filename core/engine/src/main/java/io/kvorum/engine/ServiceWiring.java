@@ -15,6 +15,7 @@ import io.kvorum.engine.auth.Logins;
 import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.backup.Backups;
 import io.kvorum.engine.call.Calls;
+import io.kvorum.engine.call.GoClientFailover;
 import io.kvorum.engine.call.Identification;
 import io.kvorum.engine.call.MemberCondition;
 import io.kvorum.engine.call.Route;
@@ -99,7 +100,7 @@ record ServiceWiring(
         maintenance().addTo(others);
         others.bind(Monitoring.CLUSTER_HEALTH, monitoring()).servedByLearners(request -> true);
         others.forEach(Route::servedWhileCorrupt);
-        return calls.with(others);
+        return calls.with(others).behind(new GoClientFailover(cluster(), core.progress));
     }
 
     /** The inner calls of locks and elections check the caller, and fail with the status Unknown (R368). */

@@ -2,28 +2,48 @@ package io.kvorum.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.protobuf.ByteString;
 import io.kvorum.api.Auth;
+import io.kvorum.api.CancelActions;
+import io.kvorum.api.Cluster;
+import io.kvorum.api.Kv;
 import io.kvorum.api.Lease;
+import io.kvorum.api.Lock;
 import io.kvorum.api.Maintenance;
 import io.kvorum.api.NodeHealth;
+import io.kvorum.api.RequestContext;
 import io.kvorum.api.Watch;
 import io.kvorum.api.answer.WatchAnswer;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
+import io.kvorum.api.error.StatusCode;
 import io.kvorum.api.etcdserverpb.AlarmMember;
+import io.kvorum.api.etcdserverpb.AlarmRequest;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
+import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
+import io.kvorum.api.etcdserverpb.HashKVRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
+import io.kvorum.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
+import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
+import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.SnapshotRequest;
 import io.kvorum.api.etcdserverpb.SnapshotResponse;
 import io.kvorum.api.etcdserverpb.StatusRequest;
+import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.kvorumpb.ClusterHealthRequest;
 import io.kvorum.api.kvorumpb.ClusterHealthResponse;
 import io.kvorum.api.v2.KeyAnswer;
 import io.kvorum.api.v2.KeysV2;
 import io.kvorum.api.v2pb.Action;
 import io.kvorum.api.v2pb.KeyWriteRequest;
+import io.kvorum.api.v3lockpb.LockRequest;
+import io.kvorum.engine.call.ForwardingContext;
 import io.kvorum.spi.DataLossException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.CommittedEntry;
@@ -101,6 +121,111 @@ class DivergenceTest {
         assertThatThrownBy(() -> snapshot.read(0, ByteBuffer.allocate(1))).isInstanceOf(CancellationException.class);
         assertThat(backup(3).failure).hasMessage(ErrorCode.CORRUPT.text());
         assertThat(snapshot(3)).isCompletedExceptionally();
+    }
+
+    /** The conditions are those of {@code isSafeRetryImmutableRPC} and {@code isSafeRetryMutableRPC} in etcd's {@code client/v3/retry.go}. */
+    @Test
+    void goClientsRetryReadsAndWritesAtAnotherMember() {
+        skipPut(3);
+        Kv kv = world.node(3).service(Kv.class);
+        Lease lease = world.node(3).service(Lease.class);
+        int entries = world.log.entries.size();
+
+        assertThat(List.of(
+                        goFailure(kv::range, RangeRequest.getDefaultInstance()),
+                        goFailure(lease::grant, LeaseGrantRequest.getDefaultInstance())))
+                .allSatisfy(DivergenceTest::assertRetriedAndExplained);
+        assertThat(List.of(
+                        goFailure(kv::put, PutRequest.getDefaultInstance()),
+                        goFailure(kv::deleteRange, DeleteRangeRequest.getDefaultInstance()),
+                        goFailure(kv::txn, TxnRequest.getDefaultInstance()),
+                        goFailure(kv::compact, CompactionRequest.getDefaultInstance())))
+                .extracting(KvorumException::quoted)
+                .containsOnly("rpc error: code = Unavailable desc = there is no connection available");
+        assertThat(world.log.entries).hasSize(entries);
+    }
+
+    @Test
+    void goClientsResumeTheirStreamsAtAnotherMember() {
+        StreamAnswers<WatchAnswer> earlier = goWatch(3);
+        skipPut(3);
+        StreamAnswers<LeaseKeepAliveResponse> renewals = new StreamAnswers<>();
+        world.node(3).service(Lease.class).keepAlive(new GoClient(), renewals);
+
+        assertRetriedAndExplained(earlier.failure);
+        assertRetriedAndExplained(goWatch(3).failure);
+        assertRetriedAndExplained(renewals.failure);
+    }
+
+    @Test
+    void goClientsCanStillDiagnoseAndRemoveIt() {
+        skipPut(3);
+        EngineWorld.Node node = world.node(3);
+
+        assertThat(world.call(
+                                node.service(Maintenance.class)::status,
+                                StatusRequest.getDefaultInstance(),
+                                new GoClient())
+                        .getErrorsList())
+                .singleElement()
+                .asString()
+                .contains("it has revision=1");
+        assertThat(world.call(
+                                node.service(Maintenance.class)::hashKv,
+                                HashKVRequest.getDefaultInstance(),
+                                new GoClient())
+                        .getHeader()
+                        .getRevision())
+                .isOne();
+        assertThat(world.call(
+                                node.service(Cluster.class)::memberRemove,
+                                MemberRemoveRequest.newBuilder().setID(3).build(),
+                                new GoClient())
+                        .getMembersCount())
+                .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3})
+    void r305_duringACorruptAlarmGoClientsGetEtcdsError(long named) {
+        skipPut(3);
+        world.call(
+                world.node(1).service(Maintenance.class)::alarm,
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setMemberID(named)
+                        .setAlarm(AlarmType.CORRUPT)
+                        .build());
+        world.run(Duration.ofSeconds(1));
+        PutRequest put =
+                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build();
+
+        for (long member = 1; member <= 3; member++) {
+            assertThat(goFailure(world.node(member).service(Kv.class)::put, put).quoted())
+                    .isEqualTo("rpc error: code = DataLoss desc = etcdserver: corrupt cluster");
+        }
+        assertThat(goWatch(3).failure).hasMessage(ErrorCode.CORRUPT.text());
+    }
+
+    /** A client must not repeat a whole call because one of its steps was refused. */
+    @Test
+    void theStepsOfALockOrOfAServiceKeepTheirError() {
+        skipPut(3);
+        LockRequest lock = LockRequest.newBuilder()
+                .setName(ByteString.copyFromUtf8("lock"))
+                .setLease(1)
+                .build();
+        RequestContext nested = new GoClient() {
+            @Override
+            public boolean isNested() {
+                return true;
+            }
+        };
+
+        assertThat(goFailure(world.node(3).service(Lock.class)::lock, lock)).hasMessage(ErrorCode.CORRUPT.text());
+        assertThatThrownBy(
+                        () -> world.call(world.node(3).service(Kv.class)::put, PutRequest.getDefaultInstance(), nested))
+                .hasMessage(ErrorCode.CORRUPT.text());
     }
 
     @ParameterizedTest
@@ -189,6 +314,33 @@ class DivergenceTest {
 
         assertThat(count(2, "comparisons")).isPositive();
         assertThat(List.of(1, 2, 3)).allMatch(member -> count(member, "mismatches") == 0);
+    }
+
+    private static class GoClient extends ForwardingContext {
+        GoClient() {
+            super(EngineWorld.CALLER, new CancelActions());
+        }
+
+        @Override
+        public Optional<String> metadata(String name) {
+            return name.equals("client-api-version") ? Optional.of("3.7") : Optional.empty();
+        }
+    }
+
+    private <Q, A> KvorumException goFailure(EngineWorld.Call<Q, A> method, Q request) {
+        return catchThrowableOfType(KvorumException.class, () -> world.call(method, request, new GoClient()));
+    }
+
+    private StreamAnswers<WatchAnswer> goWatch(long member) {
+        StreamAnswers<WatchAnswer> watch = new StreamAnswers<>();
+        world.node(member).service(Watch.class).open(new GoClient(), watch);
+        return watch;
+    }
+
+    /** The Go client takes the status of a message that it knows from its own table. */
+    private static void assertRetriedAndExplained(KvorumException failure) {
+        assertThat(failure.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(failure.text()).contains("differs from that of the majority").doesNotStartWith("etcdserver:");
     }
 
     private JoinWorld rejoining(int size) {

@@ -27,6 +27,11 @@ public abstract class ForwardingContext implements RequestContext, KnownCaller.C
         }
     }
 
+    /** Whether a service makes this call, as one step of the call that it serves. */
+    public boolean isNested() {
+        return wrapped instanceof ForwardingContext outer && outer.isNested();
+    }
+
     @Override
     public @Nullable KnownCaller knownCaller() {
         return KnownCaller.in(wrapped);

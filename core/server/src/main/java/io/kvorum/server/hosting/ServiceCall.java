@@ -85,6 +85,11 @@ final class ServiceCall extends ForwardingContext {
         return inner;
     }
 
+    @Override
+    public boolean isNested() {
+        return kind == Kind.INNER;
+    }
+
     /** The inner call has ended, so it need not be cancelled with its outer call. */
     void unlink() {
         link.remove();

@@ -118,7 +118,8 @@ final class TestLauncher implements TestExecutionListener {
         String className = source instanceof MethodSource method
                 ? method.getClassName()
                 : source instanceof ClassSource type ? type.getClassName() : "";
-        results.println(String.join("\t", result, seconds, className, firstLine(test.getLegacyReportingName()), firstLine(reason)));
+        results.println(String.join(
+                "\t", result, seconds, className, firstLine(test.getLegacyReportingName()), firstLine(reason)));
     }
 
     private static String firstLine(String text) {

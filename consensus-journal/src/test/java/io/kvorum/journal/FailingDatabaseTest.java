@@ -14,9 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members on a database that loses exchanges or their answers, or carries them out when nobody expects it any more. */
+@Tag("slow")
 final class FailingDatabaseTest {
     private static final int WORLDS = 50;
     private static final int ROUNDS = 20;

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two processes run as the same member, as an old and a new pod may. */
+@Tag("slow")
 final class FencingTest {
     private record Twins(
             SimulatedConnections connections, ConsensusCluster cluster, ClusterMember older, ClusterMember newer) {

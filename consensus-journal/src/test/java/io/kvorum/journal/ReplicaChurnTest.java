@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replicas start, stop, crash and return on a few shared addresses, while the database fails in all the ways that it can. */
+@Tag("slow")
 final class ReplicaChurnTest {
     private static final int ADDRESSES = 5;
     private static final int STEPS = 80;

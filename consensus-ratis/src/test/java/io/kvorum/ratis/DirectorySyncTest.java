@@ -39,12 +39,14 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member relies on a rename or a new file only after it has synced the directory. The test plays the second member. */
+@Tag("slow")
 final class DirectorySyncTest {
     private static final MemberId OTHER = new MemberId(2);
     private static final Duration NEVER = Duration.ofHours(1);

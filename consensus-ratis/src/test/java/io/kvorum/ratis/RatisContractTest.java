@@ -4,7 +4,9 @@ import io.kvorum.replication.driver.DriverSettings;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.tck.consensus.RealTimeConsensusContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class RatisContractTest extends RealTimeConsensusContract {
     @Override
     protected ConsensusFactory factory() {

@@ -18,9 +18,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The numbers of etcd's rules: what the code and the documents cite stands in {@code e2e/src/test/rules}. */
+@Tag("slow")
 final class RulesTest {
     private static final Path ROOT = Path.of("..");
     private static final Path RULES = ROOT.resolve("e2e/src/test/rules");

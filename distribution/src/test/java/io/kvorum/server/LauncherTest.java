@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code bin/kvorum} passes options to a JVM, which prints them and exits without starting a member. */
+@Tag("slow")
 final class LauncherTest {
     private static final Path LAUNCHER = Path.of("src/main/launcher/kvorum");
     private static final Path OPTIONS = Path.of("src/main/conf/jvm.options");

@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever a setting says, a member starts with it, or a sentence says why not. */
+@Tag("slow")
 final class OddValuesTest {
     private static final PluginRegistry PARTS =
             PluginRegistry.of(PluginLoader.load(OddValuesTest.class.getClassLoader(), Optional.empty()));

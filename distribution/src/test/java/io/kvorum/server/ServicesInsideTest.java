@@ -13,9 +13,11 @@ import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program may call the services of its server without a socket. */
+@Tag("slow")
 class ServicesInsideTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
     private static final RequestContext CALLER = RequestContext.background(Runnable::run);

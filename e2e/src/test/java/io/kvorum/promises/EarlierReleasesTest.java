@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What worked with an earlier release works with this one (docs/spi-policy.md). A failure names what is missing: give it back, and let it
  * lead to what took its place.
  */
+@Tag("slow")
 final class EarlierReleasesTest {
     @TempDir
     Path directory;

@@ -67,6 +67,12 @@ class ClusterSimulationTest {
             "writes that were sent again");
 
     @Test
+    void aShortSearchFindsNoViolation() {
+        runSeeds(3, 15);
+    }
+
+    @Test
+    @Tag("slow")
     void threeMembersViolateNoInvariant() {
         Coverage coverage = runSeeds(3, 120);
         assertThat(INJECTED).as("injected, of%n%s", coverage.toText()).allMatch(event -> coverage.of(event) > 0);
@@ -95,6 +101,7 @@ class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void membersOfDifferentPartsAgree() {
         Parts small = DefaultParts.raft()
                 .withWal(disk -> new SimulatedWalFactory(disk, 512))
@@ -113,6 +120,7 @@ class ClusterSimulationTest {
 
     /** By then the leader that wanted it may lead no more, and must not offer it in the name of the new term. */
     @Test
+    @Tag("slow")
     void aSnapshotMayTakeLongToWrite() {
         Parts slow = WrongParts.consensus((consensus, context) -> new ConsensusDecorator(consensus) {
             @Override

@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader fails while the clients of both followers have requests in progress. Times are virtual. */
+@Tag("slow")
 final class FailoverSimulationTest {
     private static final int SEEDS = 20;
     private static final PutRequest PUT = ThreeMembers.put(1);

@@ -16,12 +16,14 @@ import io.kvorum.simulation.node.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lease of 10 s while members with the real Raft are paused or suspended. Times are virtual. */
+@Tag("slow")
 final class LeasePauseSimulationTest {
     private static final long LEASE = 1;
     private static final long TTL = 10;

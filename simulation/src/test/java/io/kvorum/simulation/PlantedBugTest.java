@@ -26,9 +26,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation bites: each part that breaks one promise is found within a few seeds. */
+@Tag("slow")
 class PlantedBugTest {
     private static final int SEEDS_MAX = 10;
     private static final int DURABLE_STEPS_MAX = 400;

@@ -29,6 +29,7 @@ class SingleMemberSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void aCrashBeforeOrAfterAnyDurableStepLosesNothing() {
         Duration duration = Duration.ofMillis(400);
         long steps = new SingleMemberRun(7, DefaultParts.raft())

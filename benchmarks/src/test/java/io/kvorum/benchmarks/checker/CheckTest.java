@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class CheckTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -118,7 +119,6 @@ final class CheckTest {
     }
 
     @Test
-    @Tag("slow")
     void applicationsOnKvorumCheckAsEqualAndLeaveNoSecrets() throws Exception {
         Path file = directory.resolve("applications");
         try (Kvorum member = member()) {
@@ -140,7 +140,6 @@ final class CheckTest {
     }
 
     @Test
-    @Tag("slow")
     void applicationsOnEtcdCheckAsEqualOnEtcdAndOnKvorum() throws Exception {
         String etcd = System.getProperty("kvorum.etcd37", "");
         assumeTrue(!etcd.isEmpty(), "needs -Dkvorum.etcd37");

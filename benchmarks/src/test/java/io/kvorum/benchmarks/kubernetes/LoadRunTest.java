@@ -22,10 +22,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Runs the workload against a real member, through a connection that misbehaves in one way per test. */
+@Tag("slow")
 final class LoadRunTest {
     private final Kvorum member = Kvorum.embedded().inMemory().port(0).start();
     private final RunResult result = new RunResult("kvorum");

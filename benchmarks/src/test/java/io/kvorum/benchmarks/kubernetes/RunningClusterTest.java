@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line with {@code --endpoints}. */
+@Tag("slow")
 final class RunningClusterTest {
     private final StringWriter printed = new StringWriter();
 

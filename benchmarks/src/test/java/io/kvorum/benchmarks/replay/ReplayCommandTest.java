@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Replays scripted recordings on a real member, whose revisions differ from the recorded ones. */
+@Tag("slow")
 final class ReplayCommandTest {
     private final Kvorum member =
             Kvorum.embedded().inMemory().setting("bcrypt-cost", "4").port(0).start();

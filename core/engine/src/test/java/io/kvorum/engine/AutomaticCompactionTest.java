@@ -15,9 +15,11 @@ import io.kvorum.state.command.Operations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Of every minute the world writes one revision, in its middle: after {@code n} minutes the newest is {@code n + 1}. */
+@Tag("slow")
 class AutomaticCompactionTest {
     private EngineWorld world;
     private int minutes;

@@ -42,9 +42,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member whose rows have changed without anybody's command is found, named and kept from serving. */
+@Tag("slow")
 class CorruptionTest {
     private static final Duration OFF = Duration.ZERO;
 

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each RPC, called by each kind of caller, is refused exactly to those who lack what the table says (R220-R229). */
+@Tag("slow")
 class NeedsOfRpcsTest {
     /** The texts by which a refusal for the caller's sake is told: Lock and Election change the status (R368). */
     private static final Set<String> REFUSALS = Set.of(

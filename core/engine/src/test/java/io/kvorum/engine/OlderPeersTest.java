@@ -26,9 +26,11 @@ import io.kvorum.tck.sim.network.SimulatedPeerTransportFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Member 3 runs a release without large revisions, and clients use member 1. */
+@Tag("slow")
 final class OlderPeersTest {
     private static final int LIMIT = 4 << 20;
 

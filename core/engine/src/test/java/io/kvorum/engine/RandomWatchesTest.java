@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Mixes large and small revisions, compactions, and watchers with random ranges, filters and start revisions, and compares what they
  * receive with a model. {@code -Dkvorum.watches.runs} sets the number of seeds.
  */
+@Tag("slow")
 final class RandomWatchesTest {
     private static final int KEYS = 6_000;
     private static final int STEPS = 120;

@@ -9,11 +9,13 @@ import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.engine.WatchedMember.Client;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The removal of compacted rows waits for watchers that were in sync and keep reading, but only for a bounded time. */
+@Tag("slow")
 final class WatchCompactionTest {
     private static final int KEYS = 4_000;
     private static final String VALUE = "v".repeat(4_000);

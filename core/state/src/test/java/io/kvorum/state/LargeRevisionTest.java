@@ -24,9 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A revision that is too large for one batch is still atomic. */
+@Tag("slow")
 final class LargeRevisionTest {
     private static final int KEYS = 25_000;
 

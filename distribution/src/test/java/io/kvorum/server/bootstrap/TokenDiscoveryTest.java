@@ -7,8 +7,10 @@ import io.kvorum.spi.MemberId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class TokenDiscoveryTest {
     private static final String SIZE = "/_etcd/registry/t/_config/size";
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files as people and programs write and save them (C4, C5). */
+@Tag("slow")
 final class ConfigFileTest {
     private static final PluginRegistry PARTS =
             PluginRegistry.of(PluginLoader.load(ConfigFileTest.class.getClassLoader(), Optional.empty()));

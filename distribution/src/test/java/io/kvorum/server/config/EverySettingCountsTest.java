@@ -27,12 +27,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nothing that can be given is accepted in silence and without effect: code reads it, or a warning says that none does. */
+@Tag("slow")
 final class EverySettingCountsTest {
     private static final PluginRegistry PARTS =
             PluginRegistry.of(PluginLoader.load(EverySettingCountsTest.class.getClassLoader(), Optional.empty()));

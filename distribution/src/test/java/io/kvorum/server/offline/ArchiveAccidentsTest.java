@@ -15,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a real member and {@code kvorumutl archive} after accidents. */
+@Tag("slow")
 final class ArchiveAccidentsTest {
     @TempDir
     Path home;

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sun.misc.Signal;
 
 /** {@code salvage} and {@code migrate} as people use them, on the directory of a member with keys, a lease and users. */
+@Tag("slow")
 final class CommandsOnDirectoriesTest {
     @TempDir
     private static Path shared;

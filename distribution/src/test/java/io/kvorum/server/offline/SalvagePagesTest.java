@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A page of MapDB's own structures is overwritten, and neither the log nor the journal has a copy of the data. */
+@Tag("slow")
 final class SalvagePagesTest {
     private static final int PAGE_BYTES = 4096;
     private static final int KEYS = 1200;

@@ -36,12 +36,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A primary, its archive in a directory, and a standby, all in this process. */
+@Tag("slow")
 final class StandbyTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
     private static final RangeRequest STALE_READ =

@@ -2,8 +2,10 @@ package io.kvorum.e2e.recipe;
 
 import io.kvorum.server.Kvorum;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
 /** The recipes against an embedded member. */
+@Tag("slow")
 final class KvorumRecipesTest extends RecipesContract {
     private final Kvorum server = Kvorum.embedded().inMemory().port(0).start();
 

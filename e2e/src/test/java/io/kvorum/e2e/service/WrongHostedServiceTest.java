@@ -26,9 +26,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** A service that breaks a rule on a real member fails that rule's test. */
+@Tag("slow")
 final class WrongHostedServiceTest {
     private static final String RESPONDS = "required_svc13_everyStreamHasASampleAndResponds";
     private static final String BACK_PRESSURE = "required_svc14_aRefusedResponseIsOfferedAgain";

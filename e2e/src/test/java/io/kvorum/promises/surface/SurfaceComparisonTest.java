@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The comparison names what a change breaks, and nothing that it does not. */
+@Tag("slow")
 final class SurfaceComparisonTest {
     private static final String EARLIER = """
             package io.kvorum.sample;

@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** C72 where the other cluster speaks TLS: every flag of {@code --discovery-…} for it, and what a member says if it fails. */
 @Timeout(90)
+@Tag("slow")
 final class DiscoveryTlsTest {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
     private static final String SIZE = "/_etcd/registry/t/_config/size";

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * {@code kvorumutl} reads what earlier builds have written where it is, and changes nothing. What it sees is what the member had.
  */
+@Tag("slow")
 final class OfflineViewTest {
     /** Those of the requests that were recorded. */
     private static final List<String> REVISIONS = List.of("60", "80", "160", "225");

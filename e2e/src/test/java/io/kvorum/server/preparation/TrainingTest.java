@@ -6,9 +6,11 @@ import io.kvorum.e2e.Http;
 import io.kvorum.server.Kvorum;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A call that is refused shows the JVM nothing of what it would have done. */
+@Tag("slow")
 final class TrainingTest {
     @Test
     void everyCallIsAnsweredAndUsersAreSwitchedOffAgain() throws Exception {

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** C63 with three members in this process. */
+@Tag("slow")
 final class FoundersTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -36,9 +36,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class TokenLoginTest {
     private final AtomicLong nanoseconds = new AtomicLong();
     private final ThreadedRuntime runtime =

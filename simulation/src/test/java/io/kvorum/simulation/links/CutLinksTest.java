@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every pattern of cut links among five members has the outcome that its graph predicts. By default one pattern of each class
  * runs; {@code -Dkvorum.sim.links=all} runs all 1,024.
  */
+@Tag("slow")
 class CutLinksTest {
     private static final long BASE_SEED = Long.getLong("kvorum.sim.base", 1);
 

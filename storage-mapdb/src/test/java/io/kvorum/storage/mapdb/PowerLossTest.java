@@ -25,11 +25,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Power failures during commits, snapshots, replacements, rebuilds and recovery. */
+@Tag("slow")
 final class PowerLossTest {
     private static final Config CONFIG = Config.builder(StorageSettings.KEYS)
             .set(StorageSettings.JOURNAL_BYTES, 1L << 20)

@@ -29,12 +29,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One page of the data file is damaged. No row is outdated, and each missing row is reported. */
+@Tag("slow")
 final class RescueTest {
     private static final int FIRST_INDEX_PAGE = 8;
     private static final int RECORDS_PER_INDEX_PAGE = 512;

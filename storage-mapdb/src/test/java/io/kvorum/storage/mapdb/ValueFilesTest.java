@@ -30,11 +30,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mapdb.DBMaker;
 
 /** Large values: what they cost on disk, how their space is reclaimed, and what happens when their files fail. */
+@Tag("slow")
 final class ValueFilesTest {
     private static final Config DISABLED = Config.builder(StorageSettings.KEYS)
             .set(StorageSettings.VALUE_FILE_THRESHOLD_BYTES, 0L)

@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.rocksdb.RocksDBException;
 
 /** The backend keeps the contract of its port. */
+@Tag("slow")
 final class RocksDbContractTest extends StorageBackendContract {
     private @Nullable RocksDbStorage last;
     private @Nullable StorageContext context;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +29,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
 /** Classes as users write them, run by a JUnit of their own. */
+@Tag("slow")
 final class KvorumTestTest {
     private static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
     private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();

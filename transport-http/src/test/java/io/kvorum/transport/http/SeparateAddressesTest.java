@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The addresses of {@code listen-client-http-urls}: the others speak gRPC only then (v3-http.md §1). */
+@Tag("slow")
 class SeparateAddressesTest {
     private final TestNode node = new TestNode(
                     Config.defaults(HttpSettings.KEYS),

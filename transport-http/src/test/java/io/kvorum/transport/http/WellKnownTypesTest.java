@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JSON of a plug-in's messages, through a service that returns its requests. Single quotes stand for double ones. */
+@Tag("slow")
 final class WellKnownTypesTest {
     private static final EchoService SERVICE = new EchoService();
     private static TestNode node;

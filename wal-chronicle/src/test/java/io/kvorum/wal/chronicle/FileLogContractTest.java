@@ -6,8 +6,10 @@ import io.kvorum.wal.chronicle.file.DocumentFrame;
 import io.kvorum.wal.chronicle.record.RecordFormat;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** The same rules where records are gathered and written by calls. */
+@Tag("slow")
 final class FileLogContractTest extends ChronicleLogContractTest {
     @Override
     protected WalFactory factory() {

@@ -6,8 +6,10 @@ import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.wal.chronicle.file.SegmentLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The same rules with guarded mapped writes. In every second segment, system calls take over from Chronicle because space is low. */
+@Tag("slow")
 final class GuardedLogContractTest extends ChronicleLogContractTest {
     @Override
     protected WalFactory factory() {

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many leases that are due together, at a leader whose log has a given latency and capacity. */
+@Tag("slow")
 final class MassExpiryTest {
     private LeaseWorld world = new LeaseWorld(1);
 

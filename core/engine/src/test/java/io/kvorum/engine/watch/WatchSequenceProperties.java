@@ -19,11 +19,13 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Whatever clients, sinks and the order of lanes do: every watcher sees each revision that it asked for once, whole and in
  * order (R166, R173-R178).
  */
+@Tag("slow")
 class WatchSequenceProperties {
     private static final int STEPS = 250;
 

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sorted and filtered ranges equal those of {@link StoreModel}. Unlike in {@link StoreModelProperties}, the stores have many leaves, many
  * ties, whole leaves of deleted keys, and a key with several blocks of revisions.
  */
+@Tag("slow")
 class SortedRangeModelTest {
     private static final Header HEADER = new Header(7, 8, 0, 9);
     private static final int KEYS = 700;

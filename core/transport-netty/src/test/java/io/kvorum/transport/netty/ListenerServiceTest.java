@@ -38,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of the listener service. The contract test of the Redis example checks the CLI rules, and its end-to-end test checks TLS. */
 @Timeout(300)
+@Tag("slow")
 final class ListenerServiceTest {
     private static final int LARGE = 1 << 20;
     private static final int SECONDS = 60;

@@ -35,12 +35,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The start of a listener's connections with mutual TLS, where the client finishes the handshake before the server does. */
 @Timeout(300)
+@Tag("slow")
 final class TlsListenerServiceTest {
     private static final ListenUrls URLS = ListenUrls.setting("urls", "test", 0).parse("tests://127.0.0.1:0");
     private static final int SECONDS = 60;

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.task.support.TaskExecutorAdapter;
 import org.springframework.integration.leader.Context;
@@ -31,6 +32,7 @@ import org.springframework.integration.util.CheckedRunnable;
 
 /** Two registries stand for two processes. */
 @SuppressWarnings("LockNotBeforeTry") // the order of locking and unlocking is what these tests check
+@Tag("slow")
 final class KvorumLockRegistryTest {
     private static final String PREFIX = "/locks/";
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -16,12 +16,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mapdb.DBMaker;
 import org.mapdb.Store;
 import org.mapdb.StoreDirect;
 
+@Tag("slow")
 final class BlockStoreTest {
     private static final int NULL = -1;
 

@@ -82,6 +82,7 @@ public final class FakeMember implements AutoCloseable {
             while (true) {
                 Socket socket = server.accept();
                 sockets.add(socket);
+                socket.setTcpNoDelay(true);
                 if (server.isClosed()) {
                     cut(); // it was let in while the port was closed
                     return;

@@ -22,12 +22,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a library would not send, or not show. */
+@Tag("slow")
 class GrpcConnectionTest {
     private static final String PUT = "/etcdserverpb.KV/Put";
     private static final byte[] REQUEST = PutRequest.newBuilder()

@@ -17,9 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Member 2 can connect to member 1, but nothing listens at the URL that the membership has for member 2. */
+@Tag("slow")
 final class ReverseConnectionsTest {
     private final String urlOne = LoopbackPorts.url();
     private final String urlTwo = LoopbackPorts.url();

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +26,14 @@ final class EarlierProgramsIT {
 
     static Stream<Release> releases() {
         return Release.all().stream();
+    }
+
+    static List<Release> oldestAndNewest() {
+        return Release.oldestAndNewest(Release.all());
+    }
+
+    static Stream<Release> inBetween() {
+        return releases().filter(release -> !oldestAndNewest().contains(release));
     }
 
     /** With SPI 1.7, the Redis example replaced the transports {@code line} and {@code words}. */
@@ -53,7 +64,7 @@ final class EarlierProgramsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("oldestAndNewest")
     void aServerWithPluginsAmongItsLibraries(Release release) throws IOException {
         assertThat(run(
                         release,
@@ -79,7 +90,7 @@ final class EarlierProgramsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("oldestAndNewest")
     void testsThatExtendTheContractKit(Release release) throws IOException {
         List<String> tests = Stream.of("SingleFile", "WholeFile", "AtOnce", "SameProcess")
                 .map(part -> "io.kvorum.docs.examples." + part + "ContractTest")
@@ -91,16 +102,25 @@ final class EarlierProgramsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("oldestAndNewest")
     void aRunOfTheSimulation(Release release) throws IOException {
         assertThat(run(release, SimulatedProgram.class, "violations ", directory.toString()))
                 .containsExactly("violations [], wrote true");
     }
 
+    @Tag("deep")
     @ParameterizedTest
-    @MethodSource("releases")
-    void commandsAreStillKnown(Release release) {
-        assertThat(new CommandNames().missing(release.names("commands"))).isEmpty();
+    @MethodSource("inBetween")
+    void theProgramsOfTheReleasesInBetween(Release release) throws IOException {
+        aServerWithPluginsAmongItsLibraries(release);
+        testsThatExtendTheContractKit(release);
+        aRunOfTheSimulation(release);
+    }
+
+    @Test
+    void commandsAreStillKnown() {
+        SortedSet<String> present = new CommandNames().present(); // Starts a process for each command.
+        assertThat(Release.all()).allSatisfy(release -> assertThat(present).containsAll(release.names("commands")));
     }
 
     /** The lines that begin with a word, of all that the program prints. */

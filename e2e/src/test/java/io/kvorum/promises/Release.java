@@ -1,5 +1,7 @@
 package io.kvorum.promises;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kvorum.promises.surface.SurfaceJar;
 import io.kvorum.spi.SpiVersion;
 import java.io.IOException;
@@ -19,13 +21,27 @@ import javassist.NotFoundException;
 record Release(Path folder) {
     private static final Path ALL = Path.of("src/test/resources/promises");
 
-    /** All that are kept. */
+    private static final List<String> OLDEST_FIRST =
+            List.of("03758f01", "95869e94", "4744102f", "acb1cefb", "f8c6e45b", "4a5727c9", "8c42c893");
+
+    /** All that are kept, oldest first. */
     static List<Release> all() {
+        List<Release> all = OLDEST_FIRST.stream().map(Release::of).toList();
         try (Stream<Path> entries = Files.list(ALL)) {
-            return entries.filter(Files::isDirectory).sorted().map(Release::new).toList();
+            assertThat(entries.filter(Files::isDirectory).map(Release::new))
+                    .as("the folders in %s, which Release.OLDEST_FIRST must list", ALL)
+                    .containsExactlyInAnyOrderElementsOf(all);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+        return all;
+    }
+
+    /** The first and the last of these. The gate starts processes only for them, so that a new record does not make it slower. */
+    static List<Release> oldestAndNewest(List<Release> releases) {
+        return Stream.of(releases.get(0), releases.get(releases.size() - 1))
+                .distinct()
+                .toList();
     }
 
     /** One that is named like this, whether it is kept or not yet. */

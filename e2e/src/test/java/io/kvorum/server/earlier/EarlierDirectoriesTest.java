@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +65,13 @@ final class EarlierDirectoriesTest {
             }
         }
         assertThat(Files.readString(home.resolve("data/kvorum.identity"))).startsWith("format=3\nat-top=\n");
+    }
+
+    /** Without its origin, a restored member would be refused by its peers. */
+    @Test
+    void aRestoredDirectoryIsOpenedWholeAndKeepsItsOrigin() throws IOException {
+        itIsOpenedWhole("8c42c893");
+        assertThat(OfflineViewTest.run(home, "inspect", "data", "members")).contains("origin: fingerprint f329efa3");
     }
 
     /** Requests and answers take turns. */

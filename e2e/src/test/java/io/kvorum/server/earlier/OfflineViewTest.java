@@ -45,10 +45,10 @@ final class OfflineViewTest {
             PackedDirectory.unpack(packed, data);
         }
         Map<String, String> before = digests(data);
-        String content = run("inspect", "data", "log", "rows", "members", "users", "leases");
+        String content = run(home, "inspect", "data", "log", "rows", "members", "users", "leases");
         List<String> hashes = new ArrayList<>();
         for (String revision : REVISIONS) {
-            hashes.add(run("hashkv", "data", "--rev=" + revision).split(",")[0]);
+            hashes.add(run(home, "hashkv", "data", "--rev=" + revision).split(",")[0]);
         }
         assertThat(digests(data)).isEqualTo(before);
 
@@ -68,7 +68,8 @@ final class OfflineViewTest {
         }
     }
 
-    private String run(String... arguments) {
+    /** Runs {@code kvorumutl} in {@code home}, and returns its output. */
+    static String run(Path home, String... arguments) {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         Output out = Output.standard(written);
         Invocation invocation = new Invocation(

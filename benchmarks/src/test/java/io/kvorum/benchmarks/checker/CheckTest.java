@@ -155,6 +155,21 @@ final class CheckTest {
         assertApplicationsEqual(check(file, TIMEOUT, UnaryOperator.identity()));
     }
 
+    /**
+     * {@code benchmarks/workload record} of commit 8c42c893 wrote this file, with {@link Applications} as the clients. It must never
+     * change. The expected lines are those that {@code check} of that commit printed.
+     */
+    @Test
+    @Tag("slow")
+    void aRecordingOfAnEarlierReleaseGetsTheSameVerdict() throws Exception {
+        Path file = Path.of("src/test/resources/io/kvorum/benchmarks/recording/8c42c893.recording");
+        assertThat(check(file, TIMEOUT, UnaryOperator.identity()))
+                .as(printed::toString)
+                .isEqualTo(CheckCommand.EQUAL);
+        assertThat(printed.toString().lines())
+                .contains("Compared: 50 revisions, 115 responses, 452 watch events", "EQUAL");
+    }
+
     /** Starts a server without writing to it, and returns its port. */
     private static int launch(MeasuredServer server) {
         server.launch();

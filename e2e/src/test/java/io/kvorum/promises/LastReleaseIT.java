@@ -60,7 +60,7 @@ final class LastReleaseIT {
                 mixed.restart(cluster.member(2), CURRENT);
                 checkWithLeader(cluster, cluster.member(3), load, "with an old leader and two new followers");
                 assertEqualHashes(cluster);
-                Fingerprints.assertComparedWithoutMismatch(cluster.member(2));
+                cluster.members().forEach(Fingerprints::assertComparedWithoutMismatch);
 
                 // The last old member is the leader, so it transfers leadership to a new one when it stops.
                 mixed.restart(cluster.member(3), CURRENT);

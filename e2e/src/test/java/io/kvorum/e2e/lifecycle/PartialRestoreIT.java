@@ -8,6 +8,7 @@ import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.SnapshotRequest;
 import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.e2e.cluster.MixedReleaseCluster;
+import io.kvorum.server.process.LastRelease;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,9 +78,10 @@ final class PartialRestoreIT {
             assertRefused(third);
             assertServe(cluster.othersThan(third), 21);
 
+            // Both releases must compute the same origin from the backup.
             for (TestMember member : cluster.othersThan(third)) {
                 member.kill();
-                restore(cluster, member, backup);
+                restore(cluster, member, backup, LastRelease::in);
             }
             cluster.members().forEach(TestMember::launch);
             assertServe(cluster.members(), 11);
@@ -136,8 +139,13 @@ final class PartialRestoreIT {
     }
 
     private void restore(TestCluster cluster, TestMember member, Path backup) throws IOException {
+        restore(cluster, member, backup, ServerProcess::in);
+    }
+
+    private void restore(TestCluster cluster, TestMember member, Path backup, Function<Path, ServerProcess> release)
+            throws IOException {
         moveDataAway(member);
-        try (ServerProcess command = ServerProcess.in(Files.createTempDirectory(directory, "restore"))) {
+        try (ServerProcess command = release.apply(Files.createTempDirectory(directory, "restore"))) {
             command.run(List.of(
                     "restore",
                     backup.toString(),

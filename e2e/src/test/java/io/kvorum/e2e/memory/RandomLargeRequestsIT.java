@@ -69,25 +69,25 @@ final class RandomLargeRequestsIT {
         assertThat(outcomes).containsKeys("put: OK", "delete: OK");
     }
 
-    /** The last release may run out of memory, which it is known to do when it compacts a full store. */
     @Test
     void aMemberOfTheLastReleaseRestrictsNothing() throws IOException {
         Map<String, String> environment = Map.of(
                 "KVORUM_JAVA_OPTS", LargeRevisionsIT.javaOptions(256), "KVORUM_QUOTA_BACKEND_BYTES", "8589934592");
         try (MixedReleaseCluster mixed =
                 MixedReleaseCluster.start(directory, environment, Build.CURRENT, Build.CURRENT, Build.LAST_RELEASE)) {
-            List<TestMember> current = mixed.cluster().members().subList(0, 2);
+            List<TestMember> members = mixed.cluster().members();
+            List<TestMember> current = members.subList(0, 2);
             TestMember last = mixed.cluster().member(3);
             SmallHeaps.fill(Clusters.client(current.get(0)), random);
             for (int kill = 0; kill < KILLS; kill++) {
                 TestMember victim = current.get(kill % 2);
                 boolean survived = loadAndKill(
                         current.stream().map(TestMember::endpoint).toList(),
-                        () -> current.stream().allMatch(TestMember::isRunning),
+                        () -> members.stream().allMatch(TestMember::isRunning),
                         victim::kill);
-                current.forEach(member -> assertThat(member.log()).doesNotContain(OUT_OF_MEMORY));
+                members.forEach(member -> assertThat(member.log()).doesNotContain(OUT_OF_MEMORY));
                 assertThat(survived)
-                        .as(() -> current.get(0).log() + current.get(1).log())
+                        .as(() -> current.get(0).log() + current.get(1).log() + last.log())
                         .isTrue();
                 victim.start();
             }
@@ -98,20 +98,13 @@ final class RandomLargeRequestsIT {
             Await.until(
                     TIMEOUT,
                     last::log,
-                    () -> mixed.cluster().members().stream()
-                            .filter(TestMember::isRunning)
+                    () -> members.stream()
                             .allMatch(member -> member.status()
                                     .filter(status -> status.getHeader().getRevision() >= revision)
                                     .isPresent()));
-            assertThat(mixed.cluster().members().stream()
-                            .filter(TestMember::isRunning)
-                            .map(member -> hash(member, revision))
-                            .distinct())
+            assertThat(members.stream().map(member -> hash(member, revision)).distinct())
                     .hasSize(1);
-            assertThat(current).allMatch(TestMember::isRunning);
-            if (!last.isRunning()) {
-                assertThat(last.log()).containsAnyOf(OUT_OF_MEMORY);
-            }
+            assertThat(members).allMatch(TestMember::isRunning);
         }
         assertThat(outcomes).containsKeys("put: OK", "delete: OK").doesNotContainKey(LargeRequests.OLDER_RELEASE);
     }

@@ -23,13 +23,18 @@ public final class LastRelease {
 
     private LastRelease() {}
 
+    /** Like {@link ServerProcess#in}, with the default plug-ins. The process is not started yet. */
+    public static ServerProcess in(Path directory, String... flags) {
+        ServerProcess server = ServerProcess.packagedIn(home(), directory, flags);
+        PackagedServer.variables().forEach(server::variable);
+        return server;
+    }
+
     /** Starts a single member with the default plug-ins in {@code directory}, and blocks until it serves clients. */
     public static ServerProcess start(Path directory, String... flags) {
-        Path home = home();
-        ServerProcess server = ServerProcess.packagedIn(home, directory, flags);
-        PackagedServer.variables().forEach(server::variable);
+        ServerProcess server = in(directory, flags);
         try {
-            assertRunsFrom(home, server.start().pid());
+            assertRunsFrom(home(), server.start().pid());
             return server;
         } catch (RuntimeException | AssertionError failure) {
             server.close();

@@ -186,6 +186,9 @@ public final class ClusterRun {
                 settings.members(),
                 settings.partsOf(0).peers(),
                 this::add);
+        if (plan.events().contains(HealingPlan.RESTORE)) {
+            scenario.hosts().restores().enable();
+        }
         faults.enableHealing(scenario, population::hurry);
         return scenario;
     }

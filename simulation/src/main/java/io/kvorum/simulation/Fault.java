@@ -204,6 +204,8 @@ sealed interface Fault {
             EMPTIED_MAJORITY("emptied majorities"),
             /** Only as the first event of a plan, where it also makes the first host the only founder. */
             GROWTH("clusters grown from one member"),
+            /** Only as the first event of a plan, where it also makes the founders begin with a backup. */
+            RESTORE("clusters founded by a restore"),
             OUTDATED_FLAGS("outdated flags"),
             VANISHED_MOUNT("vanished mounts"),
             LATE_MOUNTS("restarts with late mounts"),

@@ -68,6 +68,7 @@ final class HealingFaults {
             case IMPOSTOR -> impersonate(host, duration);
             case EMPTIED_MAJORITY -> emptyAllBut(founderOr(host), duration);
             case GROWTH -> grow();
+            case RESTORE -> hosts.restores().isEnabled();
             case OUTDATED_FLAGS -> outdateFlags();
             case VANISHED_MOUNT -> victim.isPresent() && unmount(host, duration);
             case LATE_MOUNTS -> isWhole() && inService.size() > 2 && restartWithLateMounts(host, duration);

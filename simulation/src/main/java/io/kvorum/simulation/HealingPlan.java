@@ -41,11 +41,13 @@ final class HealingPlan {
             Kind.REJECTED_CERTIFICATE);
 
     static final Event GROWTH = new Event(Duration.ZERO, new Fault.Healing(Kind.GROWTH, 0, Duration.ZERO));
+    static final Event RESTORE = new Event(Duration.ZERO, new Fault.Healing(Kind.RESTORE, 0, Duration.ZERO));
 
     private static final int HOSTS_MAX = 9;
     private static final int EMPTIED_MAJORITY_ONE_IN = 4;
     private static final int EMPTIED_MAJORITY_ATTEMPTS = 8;
     private static final int GROWTH_ONE_IN = 3;
+    private static final int RESTORE_ONE_IN = 3;
     private static final int LATE_MOUNT_ATTEMPTS = 4;
     private static final int OUTDATED_FLAGS_ONE_IN = 3;
 
@@ -91,6 +93,8 @@ final class HealingPlan {
                 plan.events.add(new Event(
                         plan.upTo(duration), new Fault.Healing(Kind.LATE_MOUNTS, plan.host(), Duration.ofSeconds(20))));
             }
+        } else if (random.nextInt(RESTORE_ONE_IN) == 0) {
+            plan.events.add(0, RESTORE);
         }
         plan.events.sort(Comparator.comparing(Event::at));
         return new FaultPlan(plan.events);

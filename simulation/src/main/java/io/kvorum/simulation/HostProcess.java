@@ -75,6 +75,32 @@ final class HostProcess implements Admission, MemberRunner {
     }
 
     void start() {
+        hosts.restores()
+                .barrierOf(host)
+                .ifPresentOrElse(
+                        barrier -> world.simulation()
+                                .after(hosts.restores().drawDelay(), () -> guarded(() -> awaitFounders(barrier))),
+                        this::startServer);
+    }
+
+    private void awaitFounders(Restores.Barrier barrier) {
+        world.trace().say(host.name() + " awaits the founders");
+        ApplicantProcess process =
+                hosts.barrierOf(host, barrier.application().founders().orElseThrow());
+        applicant = Optional.of(process);
+        process.delayProbes(hosts.restores().drawDelay());
+        process.apply(barrier.application(), new Hosts.NoDirectory(), new ClusterEvidence(), decision -> {
+            stopApplicant();
+            if (barrier.follow(decision)) {
+                restart();
+            } else {
+                startServer();
+            }
+        });
+        hosts.reached(JoinStep.APPLYING);
+    }
+
+    private void startServer() {
         // Founders need the same flags: one with --auto-rejoin waits for ever beside one that has founded without it.
         if (world.hadLeader()) {
             host.setManual(false);

@@ -42,6 +42,7 @@ final class Hosts {
     private final JoinPolicy policy;
     private final DataLosses losses;
     private final Membership founders;
+    private final Restores restores;
     private final UnaryOperator<PeerTransport> decorate;
     private final BiFunction<Member, Bootstrap, SimulatedNode> addNode;
     private final List<Host> all = new ArrayList<>();
@@ -64,6 +65,7 @@ final class Hosts {
         this.policy = policy;
         this.losses = losses;
         this.founders = founders;
+        this.restores = new Restores(world, losses, founders);
         this.decorate = decorate;
         this.addNode = addNode;
         boolean manualFounding = world.simulation().random("founding").nextInt(4) == 0;
@@ -92,6 +94,10 @@ final class Hosts {
 
     void reached(JoinStep step) {
         onStep.accept(step);
+    }
+
+    Restores restores() {
+        return restores;
     }
 
     List<Host> all() {
@@ -186,7 +192,7 @@ final class Hosts {
     void impersonate(Host host, Duration duration) {
         int id = FIRST_IMPOSTOR_ID + processes;
         ApplicantProcess impostor = applicant(new MemberId(id), List.of("http://impostor-" + id + ":2380"), decorate);
-        impostor.apply(flagsOf(host), new ImpostorDirectory(), new ClusterEvidence(), decision -> {
+        impostor.apply(flagsOf(host), new NoDirectory(), new ClusterEvidence(), decision -> {
             if (decision instanceof Decision.Join || decision instanceof Decision.Found) {
                 world.violations()
                         .add("callback: a process that does not hold the address of " + host.name() + " got "
@@ -196,7 +202,8 @@ final class Hosts {
         world.simulation().after(duration, impostor::stop);
     }
 
-    private static final class ImpostorDirectory implements Applicant.Directory {
+    /** For an impostor, which never restarts, and for the barrier, which never agrees. */
+    static final class NoDirectory implements Applicant.Directory {
         @Override
         public boolean isUnchanged() {
             return true;
@@ -204,7 +211,7 @@ final class Hosts {
 
         @Override
         public void recordAgreement() {
-            // An impostor never restarts.
+            // There is nothing to write to.
         }
     }
 
@@ -213,6 +220,13 @@ final class Hosts {
                 host.node().map(SimulatedNode::id).orElse(host.firstId()),
                 host.peerUrls(),
                 transport -> decorate.apply(new CertificateCheck(transport, host::hasValidCertificate)));
+    }
+
+    /** The barrier listens under the founder's IDs, and asks as a non-member. */
+    ApplicantProcess barrierOf(Host host, Founders cluster) {
+        ApplicantProcess process = applicant(host.firstId(), List.of(), decorate);
+        process.listenAsFounder(world.network(), cluster, host.peerUrls());
+        return process;
     }
 
     private ApplicantProcess applicant(

@@ -38,6 +38,9 @@ class HealingSimulationTest {
             "impostors",
             "emptied majorities",
             "clusters grown from one member",
+            "clusters founded by a restore",
+            "members restored after the barrier",
+            "restores refused by the barrier",
             "outdated flags",
             "vanished mounts",
             "restarts with late mounts",
@@ -153,6 +156,25 @@ class HealingSimulationTest {
 
         assertThat(result.coverage().of("foundings without --auto-rejoin")).isOne();
         assertThat(result.violations()).isEmpty();
+    }
+
+    /** The last founder to arrive can pass the barrier, and run, while all others still wait for it there. */
+    @Test
+    void foundersPassTheBarrierInAnyOrderButOnlyOnce() {
+        SimulationSettings settings = quiet(3, DefaultParts.raft()).withDuration(Duration.ofSeconds(20));
+        FaultPlan plan = new FaultPlan(List.of(
+                HealingPlan.RESTORE,
+                new Event(Duration.ofSeconds(18), new Fault.Healing(Kind.WIPE, 1, Duration.ZERO))));
+        for (int seed = 0; seed < 5; seed++) {
+            ClusterRun.Result result = new ClusterRun(seed, settings, plan).run();
+
+            assertThat(result.violations())
+                    .as("seed %d:%n%s", seed, result.trace())
+                    .isEmpty();
+            assertThat(result.coverage().of("members restored after the barrier"))
+                    .isEqualTo(3);
+            assertThat(result.coverage().of("restores refused by the barrier")).isOne();
+        }
     }
 
     @Test

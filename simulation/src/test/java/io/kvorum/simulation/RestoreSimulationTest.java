@@ -2,7 +2,7 @@ package io.kvorum.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.simulation.RestoredCluster.Backup;
+import io.kvorum.simulation.node.Backup;
 import io.kvorum.simulation.node.SimulatedNode;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,36 +3,27 @@ package io.kvorum.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.answer.PutAnswer;
-import io.kvorum.engine.Engine;
 import io.kvorum.engine.origin.OriginConflictException;
+import io.kvorum.simulation.node.Backup;
 import io.kvorum.simulation.node.NodeWatch;
 import io.kvorum.simulation.node.SimulatedNode;
-import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.RowCursor;
-import io.kvorum.spi.storage.StorageBackend;
-import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.state.ReplicatedState;
-import io.kvorum.state.origin.RestoredOrigin;
-import io.kvorum.state.schema.AppliedRow;
 import io.kvorum.state.schema.EngineRows;
-import io.kvorum.tck.FixedStorageContext;
 import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Three simulated members whose disks can be restored from a backup of their keys. */
 final class RestoredCluster {
     /** Several elections. */
     private static final Duration WAIT = Duration.ofSeconds(6);
-
-    record Backup(WriteBatch rows, long revision) {}
 
     private final ThreeMembers members;
     private final Membership founders;
@@ -57,7 +48,6 @@ final class RestoredCluster {
                 rows.put(EngineRows.KEYS, keys.key(), keys.value());
             }
         }
-        new AppliedRow(1, 1, 0).write(rows);
         for (int i = 0; i < writes; i++) {
             put(0);
         }
@@ -83,18 +73,7 @@ final class RestoredCluster {
     void restore(int member, Backup backup) {
         replace(member, new Bootstrap.New(founders));
         SimulatedNode node = node(member);
-        StorageFactory factory = node.parts().storage().apply(node.disk());
-        Path directory = Path.of("node-" + node.id());
-        SimulatedRuntime runtime = new SimulatedRuntime(members.simulation, "restore", directory);
-        try (StorageBackend storage = factory.create(
-                Config.defaults(factory.configKeys()),
-                new FixedStorageContext(runtime, directory.resolve("storage"), Engine.keyspaces(), 1024)
-                        .withVolume(node.disk().volume()))) {
-            ReplicatedState.marked(storage, List.of()).apply(backup.rows());
-            RestoredOrigin.record(storage, founders);
-            CompletableFuture<?> flushed = storage.flush().toCompletableFuture();
-            assertThat(members.simulation.runUntil(flushed::isDone, WAIT)).isTrue();
-        }
+        backup.restore(members.simulation, node, Path.of("node-" + node.id()), founders);
     }
 
     /** Starts a founder without data, as {@code --initial-cluster-state=existing} does. */

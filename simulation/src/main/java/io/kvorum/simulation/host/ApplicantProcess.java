@@ -3,8 +3,10 @@ package io.kvorum.simulation.host;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.join.Applicant;
 import io.kvorum.engine.join.Application;
+import io.kvorum.engine.join.BarrierResponse;
 import io.kvorum.engine.join.ClusterEvidence;
 import io.kvorum.engine.join.Decision;
+import io.kvorum.engine.join.Founders;
 import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
@@ -27,6 +29,7 @@ import java.util.function.UnaryOperator;
 public final class ApplicantProcess {
     private final SimulatedRuntime runtime;
     private final PeerTransport transport;
+    private Duration probeDelay = Duration.ZERO;
 
     /** Network partitions of the member {@code networkId} also apply to this process. */
     public ApplicantProcess(
@@ -40,6 +43,21 @@ public final class ApplicantProcess {
                 .create(Config.defaults(List.of()), new FixedPeerContext(runtime, networkId, 0, "raft", listenUrls)));
     }
 
+    /** Responds as {@code kvorum await-founders} does. */
+    public void listenAsFounder(SimulatedNetwork network, Founders cluster, List<String> urls) {
+        PeerTransport listener = new SimulatedPeerTransportFactory(network)
+                .create(
+                        Config.defaults(List.of()),
+                        new FixedPeerContext(runtime, cluster.ownId(), cluster.clusterId(), "raft", urls));
+        listener.channel(MembersProtocol.MEMBERS_CHANNEL).receive(BarrierResponse.of(cluster));
+        listener.start();
+    }
+
+    /** For this long after {@link #apply}, the process responds to others but reaches none, as if their names did not resolve yet. */
+    public void delayProbes(Duration delay) {
+        probeDelay = delay;
+    }
+
     public void apply(
             Application application,
             Applicant.Directory directory,
@@ -47,6 +65,14 @@ public final class ApplicantProcess {
             Consumer<Decision> onDecision) {
         Applicant applicant = new Applicant(application, directory, evidence, runtime, transport);
         transport.start();
+        if (probeDelay.isZero()) {
+            start(applicant, application, onDecision);
+        } else {
+            runtime.schedule(runtime.lane("delay", 1), probeDelay, () -> start(applicant, application, onDecision));
+        }
+    }
+
+    private void start(Applicant applicant, Application application, Consumer<Decision> onDecision) {
         // Outside the applicant's own task, where a future would swallow exceptions.
         applicant
                 .start()

@@ -21,6 +21,8 @@ import java.util.function.Predicate;
 public record HostDirectory(
         MountPoint files, Simulation simulation, Violations violations, Predicate<MemberId> isIntact)
         implements LocalDirectory.Source {
+    static final PluginNames PLUGINS = new PluginNames("simulated", "simulated", "simulated", Set.of());
+
     @Override
     public DataDirectory open(boolean damaged) {
         DataDirectory directory = DataDirectory.open(
@@ -49,6 +51,6 @@ public record HostDirectory(
 
     @Override
     public PluginNames plugins() {
-        return new PluginNames("simulated", "simulated", "simulated", Set.of());
+        return PLUGINS;
     }
 }

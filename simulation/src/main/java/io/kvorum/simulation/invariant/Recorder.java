@@ -131,6 +131,11 @@ public final class Recorder {
         return fates.unknown();
     }
 
+    /** The cluster begins with a restored snapshot, which counts as entry 1 of term 1. Call it before any member starts. */
+    public void beginWithRestore(MemberId member, Membership founders) {
+        committed.applied(member, new CommittedEntry.MembershipChanged(1, 1, founders, Bytes.EMPTY), 1);
+    }
+
     /** All members are down, and all but one will never come back: remembers what each of them must still have. */
     public void majorityIsLost() {
         known.forEach(member -> safeAtLoss.put(member, logs.safeUpTo(member)));

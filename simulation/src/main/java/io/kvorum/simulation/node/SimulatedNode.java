@@ -322,6 +322,11 @@ public final class SimulatedNode {
         return engine.removedMembers();
     }
 
+    /** Whether the present life has applied a member's start. Only while {@link #isAlive()}. */
+    public boolean hasAppliedStartOf(MemberId member) {
+        return engine.hasStarted(member);
+    }
+
     /** The present life's storage. Only while {@link #isAlive()}. */
     public StorageBackend storage() {
         return storage;

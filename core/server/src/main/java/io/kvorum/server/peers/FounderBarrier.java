@@ -1,9 +1,9 @@
 package io.kvorum.server.peers;
 
-import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.join.Applicant;
 import io.kvorum.engine.join.Application;
+import io.kvorum.engine.join.BarrierResponse;
 import io.kvorum.engine.join.ClusterEvidence;
 import io.kvorum.engine.join.Decision;
 import io.kvorum.engine.join.Founders;
@@ -13,16 +13,9 @@ import io.kvorum.server.config.Configuration;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
-import io.kvorum.spi.Bytes;
 import io.kvorum.spi.ComponentException;
-import io.kvorum.spi.MemberId;
-import io.kvorum.spi.peer.PeerReceiver;
 import io.kvorum.spi.peer.PeerTransport;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * {@code kvorum await-founders}: runs an {@link Applicant} that only checks whether a snapshot may be restored. Meanwhile it listens on the
@@ -70,17 +63,9 @@ public final class FounderBarrier {
                 NodeIdentity.NO_LOG,
                 parts.configuration().parts().storage().name(),
                 NodeIdentity.Stage.BEGUN);
-        List<Member> founders = cluster.membership().members().stream()
-                .map(founder -> Member.newBuilder()
-                        .setID(founder.id().value())
-                        .addAllPeerURLs(founder.peerUrls())
-                        .build())
-                .toList();
-        Bytes response = MembersProtocol.encode(
-                new MembersProtocol.Members(cluster.clusterId(), cluster.ownId(), founders, List.of()));
         ThreadedNodeRuntime runtime = resources.opened("runtime", new ThreadedNodeRuntime(directory, 1));
         PeerTransport transport = resources.opened("peer transport", parts.create(runtime, identity));
-        transport.channel(MembersProtocol.MEMBERS_CHANNEL).receive(new FixedResponse(response));
+        transport.channel(MembersProtocol.MEMBERS_CHANNEL).receive(BarrierResponse.of(cluster));
         parts.part().run(transport::start);
     }
 
@@ -93,21 +78,6 @@ public final class FounderBarrier {
         @Override
         public void recordAgreement() {
             throw new IllegalStateException("a member that is to be restored never agrees to found an empty cluster");
-        }
-    }
-
-    /** Responds only to processes without data. A restored member would take the list for a cluster that began empty, and stop. */
-    record FixedResponse(Bytes response) implements PeerReceiver {
-        @Override
-        public void onMessage(MemberId from, Bytes message) {
-            // This channel carries only calls.
-        }
-
-        @Override
-        public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
-            return from.isEmpty()
-                    ? CompletableFuture.completedFuture(response)
-                    : CompletableFuture.failedFuture(new IllegalStateException("this member is not restored yet"));
         }
     }
 }

@@ -85,8 +85,7 @@ final class HostProcess implements Admission, MemberRunner {
 
     private void awaitFounders(Restores.Barrier barrier) {
         world.trace().say(host.name() + " awaits the founders");
-        ApplicantProcess process =
-                hosts.barrierOf(host, barrier.application().founders().orElseThrow());
+        ApplicantProcess process = hosts.applicantOf(host);
         applicant = Optional.of(process);
         process.delayProbes(hosts.restores().drawDelay());
         process.apply(barrier.application(), new Hosts.NoDirectory(), new ClusterEvidence(), decision -> {

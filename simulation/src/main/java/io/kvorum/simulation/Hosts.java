@@ -222,13 +222,6 @@ final class Hosts {
                 transport -> decorate.apply(new CertificateCheck(transport, host::hasValidCertificate)));
     }
 
-    /** The barrier listens under the founder's IDs, and asks as a non-member. */
-    ApplicantProcess barrierOf(Host host, Founders cluster) {
-        ApplicantProcess process = applicant(host.firstId(), List.of(), decorate);
-        process.listenAsFounder(world.network(), cluster, host.peerUrls());
-        return process;
-    }
-
     private ApplicantProcess applicant(
             MemberId networkId, List<String> listenUrls, UnaryOperator<PeerTransport> decorator) {
         String name = "applicant." + ++processes;

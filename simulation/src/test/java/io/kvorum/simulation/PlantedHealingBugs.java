@@ -167,7 +167,7 @@ final class PlantedHealingBugs {
         return channel.call(to, Bytes.wrap(new byte[] {PROBE}), timeout)
                 .thenApply(list -> list.get(0) != RUNNING
                         ? list
-                        : MembersProtocol.decodeMembers(list).members().stream()
+                        : MembersProtocol.decodeHistory(list).list().members().stream()
                                 .filter(member -> text.contains(member.getPeerURLs(0))
                                         && !member.getName().isEmpty())
                                 .findFirst()

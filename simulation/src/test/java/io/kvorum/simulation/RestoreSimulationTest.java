@@ -159,6 +159,40 @@ final class RestoreSimulationTest {
     }
 
     @Test
+    void aMemberThatMissedTheStartOfANewLeaderFollowsItAtOnce() {
+        RestoredCluster cluster = new RestoredCluster(1);
+        Backup backup = cluster.backUpAndWrite(0);
+        ORDERS.get(0).forEach(cluster::stop);
+        ORDERS.get(0).forEach(member -> cluster.restoreAndStart(member, backup));
+        int added = cluster.add();
+        cluster.backUpAndWrite(SHORT_LOG);
+        cluster.stop(2);
+        cluster.startAndWait(added);
+        cluster.makeLeader(added);
+
+        cluster.assertCatchesUpAtOnce(2);
+
+        cluster.assertServe(List.of(2, added), backup.revision() + SHORT_LOG + 1);
+    }
+
+    @Test
+    void aFounderThatMissedTheStartOfAnotherFounderFollowsItAtOnce() {
+        RestoredCluster cluster = new RestoredCluster(1);
+        Backup backup = cluster.backUpAndWrite(0);
+        ORDERS.get(0).forEach(cluster::stop);
+        ORDERS.get(0).forEach(member -> cluster.restore(member, backup));
+        cluster.node(0).start();
+        cluster.startAndWait(1);
+        cluster.stop(1);
+        cluster.startAndWait(2);
+        cluster.makeLeader(2);
+
+        cluster.assertCatchesUpAtOnce(1);
+
+        cluster.assertServe(ORDERS.get(0), backup.revision());
+    }
+
+    @Test
     void emptyMembersJoinARestoredOneAndInheritItsOrigin() {
         RestoredCluster cluster = new RestoredCluster(1);
         Backup backup = cluster.backUpAndWrite(SHORT_LOG);

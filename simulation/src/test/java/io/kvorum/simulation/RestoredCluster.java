@@ -3,11 +3,16 @@ package io.kvorum.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.api.answer.PutAnswer;
+import io.kvorum.api.etcdserverpb.MemberAddRequest;
+import io.kvorum.api.etcdserverpb.MemberAddResponse;
 import io.kvorum.engine.origin.OriginConflictException;
 import io.kvorum.simulation.node.Backup;
 import io.kvorum.simulation.node.NodeWatch;
 import io.kvorum.simulation.node.SimulatedNode;
+import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.spi.consensus.ConsensusStatus;
+import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.RowCursor;
@@ -18,6 +23,7 @@ import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.disk.CrashLoss;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Three simulated members whose disks can be restored from a backup of their keys. */
@@ -81,6 +87,47 @@ final class RestoredCluster {
         replace(member, new Bootstrap.Join(founders));
         startAndWait(member);
         assertThat(node(member).isServing()).isTrue();
+    }
+
+    /** Runs {@code member add}, and returns the new member's position. It is not started. */
+    int add() {
+        MemberAddRequest request =
+                MemberAddRequest.newBuilder().addPeerURLs("http://added:2380").build();
+        MemberAddResponse response = members.call(0, request);
+        Member added = new Member(new MemberId(response.getMember().getID()), request.getPeerURLsList(), false);
+        List<Member> all = new ArrayList<>(founders.members());
+        all.add(added);
+        nodes.add(new SimulatedNode(
+                members.simulation,
+                members.network,
+                node(0).parts(),
+                added,
+                new Bootstrap.Join(new Membership(all, List.of())),
+                NodeWatch.NONE));
+        return nodes.size() - 1;
+    }
+
+    void makeLeader(int member) {
+        nodes.stream()
+                .filter(RestoredCluster::leads)
+                .forEach(leader ->
+                        leader.consensus().transferLeadership(node(member).id()));
+        members.simulation.runFor(WAIT);
+        assertThat(leads(node(member))).isTrue();
+    }
+
+    private static boolean leads(SimulatedNode node) {
+        return node.isAlive() && node.consensus().status().role() == ConsensusStatus.Role.LEADER;
+    }
+
+    /** The member follows the leader before an election timeout has passed. */
+    void assertCatchesUpAtOnce(int member) {
+        node(member).start();
+        assertThat(members.simulation.runUntil(
+                        () -> node(member).consensus().status().leader().isPresent(), Duration.ofSeconds(1)))
+                .as("member %d knows the leader", member)
+                .isTrue();
+        members.simulation.runFor(WAIT);
     }
 
     private void replace(int member, Bootstrap bootstrap) {

@@ -10,8 +10,6 @@ import io.kvorum.server.Kvorum;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;
-import io.kvorum.server.directory.NodeIdentity;
-import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
 import io.kvorum.server.process.ServerProcess;
@@ -57,9 +55,8 @@ final class PeerInquiryTest {
     void listen() {
         Configuration configuration = configuration("--listen-peer-urls=" + url);
         ThreadedNodeRuntime runtime = resources.opened("runtime", new ThreadedNodeRuntime(parent, 1));
-        NodeIdentity identity = new NodeIdentity(CLUSTER, ANSWERING, "raft", "memory", "memory", Stage.STARTED);
         member = resources.opened(
-                "member", PeerParts.of(configuration).orElseThrow().create(runtime, identity));
+                "member", PeerParts.of(configuration).orElseThrow().createForApplicant(runtime));
         inquiry = resources.opened("inquiry", new PeerInquiry(configuration, parent));
     }
 
@@ -68,13 +65,13 @@ final class PeerInquiryTest {
         resources.close();
     }
 
-    private static Configuration configuration(String... flags) {
+    static Configuration configuration(String... flags) {
         PluginRegistry registry =
                 PluginRegistry.of(PluginLoader.load(PeerInquiryTest.class.getClassLoader(), Optional.empty()));
         return ((Request.Start) new ConfigurationSources(flags, Map.of()).read(folder -> registry)).configuration();
     }
 
-    private record Answer(Bytes bytes) implements PeerReceiver {
+    record Answer(Bytes bytes) implements PeerReceiver {
         @Override
         public void onMessage(MemberId from, Bytes message) {
             throw new AssertionError("a stranger sends no messages");

@@ -3,10 +3,8 @@ package io.kvorum.simulation.host;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.engine.join.Applicant;
 import io.kvorum.engine.join.Application;
-import io.kvorum.engine.join.BarrierResponse;
 import io.kvorum.engine.join.ClusterEvidence;
 import io.kvorum.engine.join.Decision;
-import io.kvorum.engine.join.Founders;
 import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
@@ -41,16 +39,6 @@ public final class ApplicantProcess {
         this.runtime = runtime;
         this.transport = decorate.apply(new SimulatedPeerTransportFactory(network)
                 .create(Config.defaults(List.of()), new FixedPeerContext(runtime, networkId, 0, "raft", listenUrls)));
-    }
-
-    /** Responds as {@code kvorum await-founders} does. */
-    public void listenAsFounder(SimulatedNetwork network, Founders cluster, List<String> urls) {
-        PeerTransport listener = new SimulatedPeerTransportFactory(network)
-                .create(
-                        Config.defaults(List.of()),
-                        new FixedPeerContext(runtime, cluster.ownId(), cluster.clusterId(), "raft", urls));
-        listener.channel(MembersProtocol.MEMBERS_CHANNEL).receive(BarrierResponse.of(cluster));
-        listener.start();
     }
 
     /** For this long after {@link #apply}, the process responds to others but reaches none, as if their names did not resolve yet. */
@@ -93,8 +81,8 @@ public final class ApplicantProcess {
         return CompletableFuture.allOf(urls.stream()
                         .map(url -> channel.call(
                                         new PeerTarget.Address(url), MembersProtocol.REQUEST, Duration.ofSeconds(1))
-                                .thenAccept(response ->
-                                        responses.add(RunningCluster.of(MembersProtocol.decodeMembers(response))))
+                                .thenAccept(response -> responses.add(RunningCluster.of(
+                                        MembersProtocol.decodeHistory(response).list())))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((all, someFailed) -> responses);

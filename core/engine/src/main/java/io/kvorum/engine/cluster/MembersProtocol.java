@@ -10,6 +10,7 @@ import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.peer.OpenChannel;
+import io.kvorum.state.origin.Origin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,12 +24,13 @@ import java.util.Optional;
  *
  * <pre>
  * members: format version (1 byte) · MemberListResponse (length, message) · number of removed ids (varint) · each (8 bytes)
+ * · in a response, the history (varint), and for a restored one its origin (4 bytes); older releases omit and ignore both
  * version: format version (1 byte) · version of the server (length, UTF-8) · version of the cluster (length, UTF-8)
  * · mask of the supported features (varint; older releases omit and ignore it)
  * </pre>
  */
 public final class MembersProtocol {
-    /** Channel on which {@link #decodeMembers} understands the answer to {@link #REQUEST}. */
+    /** Channel on which {@link #decodeHistory} understands the answer to {@link #REQUEST}. */
     public static final String MEMBERS_CHANNEL = OpenChannel.MEMBERS.channel();
 
     /** Channel on which {@link #decodeVersions} understands the answer to {@link #REQUEST}. */
@@ -38,6 +40,10 @@ public final class MembersProtocol {
     public static final Bytes REQUEST = Bytes.EMPTY;
 
     private static final byte FORMAT_VERSION = 1;
+
+    /** The index is the code on the wire. The next code stands for a restored history, and later ones count as unknown. */
+    private static final List<History> HISTORIES =
+            List.of(new History.Unknown(), new History.NoData(), new History.WaitingToFound(), new History.Founded());
 
     private MembersProtocol() {}
 
@@ -54,6 +60,12 @@ public final class MembersProtocol {
         public Members {
             members = List.copyOf(members);
             removed = List.copyOf(removed);
+        }
+
+        public Optional<Member> find(MemberId id) {
+            return members.stream()
+                    .filter(member -> member.getID() == id.value())
+                    .findFirst();
         }
     }
 
@@ -88,12 +100,27 @@ public final class MembersProtocol {
         });
     }
 
+    /** Appends the sender's history to an encoded member list. Any other response on that channel is returned unchanged. */
+    public static Bytes withHistory(Bytes response, History history) {
+        return response.get(0) != FORMAT_VERSION
+                ? response
+                : write(out -> {
+                    out.writeRawBytes(response.array(), response.offset() + 1, response.length() - 1);
+                    if (history instanceof History.Restored restored) {
+                        out.writeUInt32NoTag(HISTORIES.size());
+                        out.writeFixed32NoTag(restored.origin().fingerprint());
+                    } else {
+                        out.writeUInt32NoTag(HISTORIES.indexOf(history));
+                    }
+                });
+    }
+
     /**
      * Reads an answer from {@link #MEMBERS_CHANNEL}.
      *
      * @throws IllegalArgumentException if it is none, or one of another format
      */
-    public static Members decodeMembers(Bytes answer) {
+    public static PeerHistory decodeHistory(Bytes answer) {
         return read(answer, in -> {
             MemberListResponse list = MemberListResponse.parseFrom(in.readByteArray());
             int count = in.readUInt32();
@@ -101,11 +128,20 @@ public final class MembersProtocol {
             for (int i = 0; i < count; i++) {
                 removed.add(new MemberId(in.readFixed64()));
             }
-            return new Members(
+            Members members = new Members(
                     list.getHeader().getClusterId(),
                     new MemberId(list.getHeader().getMemberId()),
                     list.getMembersList(),
                     removed);
+            if (in.isAtEnd()) {
+                return PeerHistory.ofOlderRelease(members);
+            }
+            int code = in.readUInt32();
+            return new PeerHistory(
+                    members,
+                    code == HISTORIES.size()
+                            ? new History.Restored(new Origin(in.readFixed32()))
+                            : HISTORIES.get(code > 0 && code < HISTORIES.size() ? code : 0));
         });
     }
 

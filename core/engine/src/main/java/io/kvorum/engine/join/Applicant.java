@@ -320,6 +320,10 @@ public final class Applicant {
         }
 
         private JoinMessage respond(JoinMessage request) {
+            if (data instanceof LocalData.ToBeRestored) {
+                return new JoinMessage.Running(
+                        application.founders().orElseThrow().waitingToFound());
+            }
             if (request instanceof JoinMessage.Verify verify) {
                 return new JoinMessage.Verified(MessageDigest.isEqual(
                         token.toByteArray(), verify.token().toByteArray()));

@@ -2,6 +2,7 @@ package io.kvorum.engine.join;
 
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.MembersProtocol.Members;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.engine.join.JoinMessage.Stage;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Membership;
@@ -177,7 +178,7 @@ record EntryRules(
 
     private Step startAs(MemberId id) {
         return survey.views().stream()
-                .filter(view -> Survey.find(view, id).isPresent())
+                .filter(view -> view.find(id).isPresent())
                 .findFirst()
                 .<Step>map(view -> new Conclude(join(id, view)))
                 .orElseGet(
@@ -198,13 +199,12 @@ record EntryRules(
     /** A restore would bring old data back under an ID that has voted since, so every other founder must rule that out. */
     private Step beforeRestore(Founders founders) {
         MemberId id = founders.ownId();
-        for (Members view : survey.views()) {
-            Optional<Member> self = Survey.find(view, id);
-            if (self.isEmpty() && !view.members().isEmpty()) {
+        for (PeerHistory peer : survey.peers().toList()) {
+            if (peer.list().find(id).isEmpty() && !peer.list().members().isEmpty()) {
                 return refuse("the other members already form a cluster without " + application.name()
                         + "; add it with \"kvorumctl member add\" and start it with --initial-cluster-state=existing");
             }
-            if (self.filter(member -> member.getClientURLsCount() > 0).isPresent()) {
+            if (peer.hasStarted(id)) {
                 return refuse("member " + application.name() + " has already run in this cluster and must not return"
                         + " with old or no data; it has to be replaced");
             }

@@ -59,7 +59,9 @@ final class JoinCodec {
 
     static Bytes encode(JoinMessage message) {
         if (message instanceof Running running) {
-            return MembersProtocol.encode(running.cluster());
+            return MembersProtocol.withHistory(
+                    MembersProtocol.encode(running.peer().list()),
+                    running.peer().history());
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
@@ -126,7 +128,7 @@ final class JoinCodec {
         try {
             byte type = in.readRawByte();
             return switch (type) {
-                case RUNNING -> new Running(MembersProtocol.decodeMembers(bytes));
+                case RUNNING -> new Running(MembersProtocol.decodeHistory(bytes));
                 case PROBE -> new Probe();
                 case WAITING -> new Waiting(Stage.valueOf(in.readString()), in.readFixed64());
                 case REQUEST ->
@@ -140,20 +142,18 @@ final class JoinCodec {
                             Bytes.wrap(in.readByteArray()));
                 case VERIFY -> new Verify(readToken(in));
                 case VERIFIED -> new Verified(in.readBool());
-                case ACCEPTED ->
-                    new Accepted(
-                            new MemberId(in.readFixed64()),
-                            MembersProtocol.decodeMembers(Bytes.wrap(in.readByteArray())));
+                case ACCEPTED -> new Accepted(new MemberId(in.readFixed64()), readMembers(in));
                 case DECLINED -> new Declined(Reason.valueOf(in.readString()), in.readString());
-                case INVITATION ->
-                    new Invitation(
-                            MembersProtocol.decodeMembers(Bytes.wrap(in.readByteArray())),
-                            Bytes.wrap(in.readByteArray()));
+                case INVITATION -> new Invitation(readMembers(in), Bytes.wrap(in.readByteArray()));
                 default -> throw new IllegalArgumentException("unknown type of join message: " + type);
             };
         } catch (IOException malformed) {
             throw new IllegalArgumentException("cannot parse the join message", malformed);
         }
+    }
+
+    private static MembersProtocol.Members readMembers(CodedInputStream in) throws IOException {
+        return MembersProtocol.decodeHistory(Bytes.wrap(in.readByteArray())).list();
     }
 
     private static Bytes readToken(CodedInputStream in) throws IOException {

@@ -1,6 +1,7 @@
 package io.kvorum.engine.join;
 
 import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.engine.config.JoinSecret;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -18,8 +19,8 @@ sealed interface JoinMessage {
     /** Asks for {@link Running} or {@link Waiting}. */
     record Probe() implements JoinMessage {}
 
-    /** The process is a member. Its member list may be outdated, or still empty. */
-    record Running(MembersProtocol.Members cluster) implements JoinMessage {}
+    /** The process is a member, unless its history says that it waits to found. Its member list may be outdated, or still empty. */
+    record Running(PeerHistory peer) implements JoinMessage {}
 
     /**
      * The process is an applicant.

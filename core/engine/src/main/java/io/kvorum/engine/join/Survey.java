@@ -1,7 +1,9 @@
 package io.kvorum.engine.join;
 
 import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.engine.cluster.History;
 import io.kvorum.engine.cluster.MembersProtocol.Members;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.engine.join.JoinMessage.Running;
 import io.kvorum.engine.join.JoinMessage.Stage;
 import io.kvorum.engine.join.JoinMessage.Waiting;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The responses to one round of an applicant's probes. */
 record Survey(JoinCalls.Results results) {
@@ -43,31 +46,36 @@ record Survey(JoinCalls.Results results) {
         return reasons;
     }
 
+    /** The URLs of the running members. */
     Set<String> runningUrls() {
         Set<String> urls = new TreeSet<>(results.responses().keySet());
-        urls.removeIf(url -> !(results.responses().get(url) instanceof Running));
+        urls.removeIf(url -> peerAt(url).filter(Survey::isRunning).isEmpty());
         return urls;
     }
 
-    /** Whether a member at one of these URLs has this ID in its member list. */
+    /** Whether a process at one of these URLs has this ID in its member list. */
     boolean lists(List<String> urls, MemberId id) {
         return urls.stream()
-                .anyMatch(url -> results.responses().get(url) instanceof Running running
-                        && find(running.cluster(), id).isPresent());
+                .anyMatch(
+                        url -> peerAt(url).flatMap(peer -> peer.list().find(id)).isPresent());
     }
 
-    static Optional<Member> find(Members view, MemberId id) {
-        return view.members().stream()
-                .filter(member -> member.getID() == id.value())
-                .findFirst();
+    /** The response of a member, or of a founder that waits to be restored. */
+    Optional<PeerHistory> peerAt(String url) {
+        return results.responses().get(url) instanceof Running running ? Optional.of(running.peer()) : Optional.empty();
+    }
+
+    Stream<PeerHistory> peers() {
+        return results.responses().keySet().stream().flatMap(url -> peerAt(url).stream());
+    }
+
+    private static boolean isRunning(PeerHistory peer) {
+        return !(peer.history() instanceof History.WaitingToFound);
     }
 
     /** The member list of each running member that responded. */
     List<Members> views() {
-        return results.responses().values().stream()
-                .filter(Running.class::isInstance)
-                .map(response -> ((Running) response).cluster())
-                .toList();
+        return peers().filter(Survey::isRunning).map(PeerHistory::list).toList();
     }
 
     List<Long> clusterIds() {
@@ -123,7 +131,8 @@ record Survey(JoinCalls.Results results) {
         }
         results.responses().forEach((url, response) -> {
             if (!(response instanceof Waiting waiting)) {
-                obstacles.put(url, "unexpected response");
+                obstacles.put(
+                        url, response instanceof Running ? "it waits to restore a backup" : "unexpected response");
             } else if (waiting.stage() == Stage.HAS_DATA) {
                 obstacles.put(url, "it has data of an existing cluster, or has seen one");
             }

@@ -1,9 +1,8 @@
 package io.kvorum.engine.origin;
 
+import io.kvorum.engine.cluster.History;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
-import io.kvorum.state.origin.Origin;
-import java.util.Optional;
 
 /** This member's history is not the cluster's. It is no data loss, so {@code --auto-rejoin} leaves the choice to the operator. */
 public final class OriginConflictException extends ComponentException {
@@ -14,8 +13,8 @@ public final class OriginConflictException extends ComponentException {
     }
 
     /** @param others describes the members of the majority */
-    static OriginConflictException inMinority(MemberId self, Optional<Origin> own, String others) {
-        String keepOwn = own.isPresent()
+    static OriginConflictException inMinority(MemberId self, History own, String others) {
+        String keepOwn = own instanceof History.Restored
                 ? "stop all members, and restore this member's backup on every one, with the same release"
                 : "stop all members, start this one once with --force-new-cluster, and add the others again with empty"
                         + " data directories";
@@ -40,8 +39,9 @@ public final class OriginConflictException extends ComponentException {
                 + " member's data, " + keepOwn;
     }
 
-    static String describe(Optional<Origin> origin) {
-        return origin.map(known -> "began with a restore (origin " + known + ")")
-                .orElse("began empty or was restored by an earlier release");
+    static String describe(History history) {
+        return history instanceof History.Restored restored
+                ? "began with a restore (origin " + restored.origin() + ")"
+                : "began empty or was restored by an earlier release";
     }
 }

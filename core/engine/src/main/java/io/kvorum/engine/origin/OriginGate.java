@@ -1,5 +1,6 @@
 package io.kvorum.engine.origin;
 
+import io.kvorum.engine.cluster.History;
 import io.kvorum.engine.cluster.MembersProtocol;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
@@ -22,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A peer transport that exchanges messages, calls and snapshots only with the peers that {@link PeerHistories} admits. To its users, any
- * other peer is unreachable. Requests for the member list, and calls from non-members, always pass.
+ * other peer is unreachable. Requests for the member list, and calls from non-members, always pass; the list gets this member's history.
  */
 public final class OriginGate implements PeerTransport {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -123,17 +124,20 @@ public final class OriginGate implements PeerTransport {
 
         @Override
         public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
-            if (from.isEmpty()) {
-                return receiver.onCall(from, request);
-            }
-            if (!listsMembers || !request.equals(MembersProtocol.REQUEST)) {
-                return peers.admits(from.get()) ? receiver.onCall(from, request) : notAdmitted(from.get());
-            }
-            peers.onAskedBy(from.get());
-            return own.canDescribeItself()
-                    ? receiver.onCall(from, request)
-                    : CompletableFuture.failedFuture(
+            if (from.isPresent() && listsMembers && request.equals(MembersProtocol.REQUEST)) {
+                peers.onAskedBy(from.get());
+                if (own.history() instanceof History.Unknown) {
+                    // A member of an older release would conclude from the empty list that this member has no data.
+                    return CompletableFuture.failedFuture(
                             new IllegalStateException("this member has not applied an entry yet"));
+                }
+            } else if (from.isPresent() && !peers.admits(from.get())) {
+                return notAdmitted(from.get());
+            }
+            CompletionStage<Bytes> response = receiver.onCall(from, request);
+            return listsMembers
+                    ? response.thenApply(list -> MembersProtocol.withHistory(list, own.history()))
+                    : response;
         }
 
         @Override

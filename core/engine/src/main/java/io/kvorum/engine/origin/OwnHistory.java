@@ -1,6 +1,7 @@
 package io.kvorum.engine.origin;
 
-import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.engine.cluster.History;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import io.kvorum.spi.consensus.Consensus;
@@ -8,32 +9,33 @@ import io.kvorum.spi.consensus.ConsensusStatus;
 import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.runtime.NodeRuntime;
-import io.kvorum.state.origin.Origin;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** This member's origin, and the rules by which it judges the histories of its peers. Any thread. */
+/** This member's history, and the rules by which it judges those of its peers. Any thread. */
 public final class OwnHistory {
-    private record Applied(Membership membership, Optional<Origin> origin) {}
-
     private final NodeRuntime runtime;
     private final MemberId self;
-    private final boolean joining;
-    private volatile Applied applied = new Applied(Membership.EMPTY, Optional.empty());
+    private volatile Membership membership = Membership.EMPTY;
+    private volatile History history;
     private volatile Optional<Consensus> consensus = Optional.empty();
     private volatile Predicate<MemberId> started = member -> false;
 
     public OwnHistory(NodeRuntime runtime, MemberId self, Bootstrap bootstrap) {
         this.runtime = runtime;
         this.self = self;
-        this.joining = bootstrap instanceof Bootstrap.Join;
+        this.history = bootstrap instanceof Bootstrap.Join ? new History.NoData() : new History.Unknown();
     }
 
     /** Call it with the state's membership before consensus starts, and after each change. */
-    public void onMembership(Membership membership) {
-        applied = new Applied(membership, Origin.in(membership.removed()));
+    public void onMembership(Membership applied) {
+        membership = applied;
+        if (!applied.members().isEmpty()) {
+            history = History.of(applied.removed());
+        }
     }
 
     /**
@@ -46,42 +48,44 @@ public final class OwnHistory {
         consensus = Optional.of(running);
     }
 
-    public Optional<Origin> origin() {
-        return applied.origin();
+    public History history() {
+        return history;
+    }
+
+    public boolean isRestored() {
+        return history instanceof History.Restored;
     }
 
     public Membership membership() {
-        return applied.membership();
+        return membership;
     }
 
-    /** A member that is not joining has a history even before it has applied an entry, and must not pass for a blank one. */
-    boolean canDescribeItself() {
-        return joining || !membership().members().isEmpty();
+    public Stream<Member> otherMembers() {
+        return membership.members().stream().filter(member -> !member.id().equals(self));
     }
 
-    /** A joining member takes any history: the one of the cluster that added it. */
     public boolean differsFrom(PeerHistory peer) {
-        Applied own = applied;
-        boolean blank = joining && own.membership().members().isEmpty();
-        return !blank && !peer.blank() && !own.origin().equals(peer.origin());
+        return history.conflictsWith(peer.history());
     }
 
     /** Stops this member if a majority of its voters has other histories. Otherwise it may yet become part of a majority. */
     public void stopIfOutnumbered(List<PeerHistory> peers) {
-        Applied own = applied;
-        List<String> others = new ArrayList<>();
-        for (Member voter : own.membership().members()) {
-            if (!voter.learner() && !voter.id().equals(self)) {
-                peers.stream()
-                        .filter(peer -> peer.isInPlaceOf(voter) && differsFrom(peer))
-                        .findFirst()
-                        .ifPresent(peer -> others.add("the member at " + String.join(",", voter.peerUrls()) + " "
-                                + OriginConflictException.describe(peer.origin())));
-            }
+        List<String> others = otherMembers()
+                .filter(member -> !member.learner())
+                .flatMap(voter -> peers.stream()
+                        .filter(peer -> isInPlaceOf(peer, voter) && differsFrom(peer))
+                        .limit(1)
+                        .map(peer -> "the member at " + String.join(",", voter.peerUrls()) + " "
+                                + OriginConflictException.describe(peer.history())))
+                .toList();
+        if (2 * others.size() > membership.voters().size()) {
+            stop(OriginConflictException.inMinority(self, history, String.join(", and ", others)));
         }
-        if (2 * others.size() > own.membership().voters().size()) {
-            stop(OriginConflictException.inMinority(self, own.origin(), String.join(", and ", others)));
-        }
+    }
+
+    /** A restore brings back the founders' IDs, so a member that has been replaced since has another ID at the same address. */
+    private static boolean isInPlaceOf(PeerHistory peer, Member member) {
+        return member.id().equals(peer.id()) || !Collections.disjoint(member.peerUrls(), peer.peerUrls());
     }
 
     /**
@@ -89,31 +93,32 @@ public final class OwnHistory {
      *
      * @return whether it stops
      */
-    boolean stopIfRestoredAgain(MemberId peer, RunningCluster list) {
-        boolean again = origin().isPresent()
-                && origin().equals(Origin.in(list.removed()))
-                && list.find(self).filter(RunningCluster.KnownMember::started).isPresent()
+    boolean stopIfRestoredAgain(PeerHistory peer) {
+        boolean again = isRestored()
+                && history.equals(peer.history())
+                && peer.hasStarted(self)
                 && consensus
                         .map(Consensus::status)
                         .filter(OwnHistory::hasNoHistory)
                         .isPresent();
         if (again) {
-            stop(OriginConflictException.restoredAgain(self, peer));
+            stop(OriginConflictException.restoredAgain(self, peer.id()));
         }
         return again;
     }
 
     /** Whether the peer has run together with this member, although this member has started and knows of no start of the peer. */
     boolean mayHaveMissedRestore(PeerHistory peer) {
-        return peer.started().contains(self)
-                && peer.started().contains(peer.id())
-                && !started.test(peer.id())
+        return !started.test(peer.id())
                 && started.test(self)
-                && membership().find(peer.id()).isPresent();
+                && peer.hasStarted(self)
+                && peer.hasStarted(peer.id())
+                && membership.find(peer.id()).isPresent();
     }
 
-    boolean isSelf(MemberId member) {
-        return member.equals(self);
+    /** Whether a member that has run with this one since the restore has applied the peer's start. This member is then merely behind. */
+    boolean confirms(PeerHistory witness, MemberId peer) {
+        return history.equals(witness.history()) && started.test(witness.id()) && witness.hasStarted(peer);
     }
 
     Optional<MemberId> leader() {

@@ -1,7 +1,8 @@
 package io.kvorum.engine.origin;
 
+import io.kvorum.engine.cluster.History;
 import io.kvorum.engine.cluster.MembersProtocol;
-import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Member;
@@ -10,7 +11,6 @@ import io.kvorum.spi.peer.PeerState;
 import io.kvorum.spi.peer.PeerTarget;
 import io.kvorum.spi.peer.PeerTransport;
 import io.kvorum.spi.runtime.Clock;
-import io.kvorum.state.origin.Origin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Asks peers for their member lists, and decides which peers are admitted. Any thread.
+ * Asks peers for their histories, and decides which peers are admitted. Any thread.
  *
  * <p>A member with an origin admits a peer only after the peer has reported the same origin, and asks again after each reconnection. A
  * member without one admits every peer until it knows better, and asks only peers that have asked it. So a cluster that was never restored
@@ -54,7 +54,7 @@ final class PeerHistories {
     private final Clock clock;
     private final Duration timeout;
     private final Map<MemberId, Inquiry> inquiries = new ConcurrentHashMap<>();
-    private final Map<MemberId, Optional<Origin>> warned = new ConcurrentHashMap<>();
+    private final Map<MemberId, History> warned = new ConcurrentHashMap<>();
     private final RepeatedRestore repeatedRestore;
     private volatile Membership reachable = Membership.EMPTY;
 
@@ -72,19 +72,29 @@ final class PeerHistories {
 
     /** Whether to pass traffic to and from the peer now. Called for every message. */
     boolean admits(MemberId peer) {
-        if (own.origin().isEmpty() && !isForeign(peer)) {
+        if (!own.isRestored() && !isForeign(peer)) {
             return true;
         }
-        PeerHistory history = currentHistory(peer);
-        if (history == null || history.blank() || own.differsFrom(history)) {
+        PeerHistory response = currentHistory(peer);
+        if (response == null || !response.history().equals(own.history())) {
             ask(peer);
-            return history != null && history.blank() && reachable.find(peer).isPresent();
+            return response != null
+                    && response.history() instanceof History.NoData
+                    && reachable.find(peer).isPresent();
         }
-        if (repeatedRestore.keepsOut(history, connection(peer))) {
-            ask(peer);
+        if (own.mayHaveMissedRestore(response)
+                && !isConfirmed(peer)
+                && repeatedRestore.keepsOut(response, connection(peer))) {
+            own.otherMembers().map(Member::id).forEach(this::ask);
             return false;
         }
         return true;
+    }
+
+    private boolean isConfirmed(MemberId peer) {
+        return own.otherMembers()
+                .map(member -> currentHistory(member.id()))
+                .anyMatch(witness -> witness != null && own.confirms(witness, peer));
     }
 
     /** Whether the peer last reported another history. */
@@ -95,7 +105,7 @@ final class PeerHistories {
 
     /** Only a peer that has an origin or a conflict asks, so one that had no origin may have been restored since. */
     void onAskedBy(MemberId peer) {
-        if (currentHistory(peer) == null || (own.origin().isEmpty() && !isForeign(peer))) {
+        if (currentHistory(peer) == null || (!own.isRestored() && !isForeign(peer))) {
             ask(peer);
         }
     }
@@ -135,29 +145,26 @@ final class PeerHistories {
             transport
                     .channel(MembersProtocol.MEMBERS_CHANNEL)
                     .call(new PeerTarget.Known(peer), MembersProtocol.REQUEST, timeout)
-                    .thenApply(response -> RunningCluster.of(MembersProtocol.decodeMembers(response)))
-                    .whenComplete((list, failure) -> onResponse(peer, sent, failure == null ? list : null));
+                    .thenApply(MembersProtocol::decodeHistory)
+                    .whenComplete((response, failure) -> onResponse(peer, sent, response));
         }
     }
 
-    private void onResponse(MemberId peer, Inquiry sent, @Nullable RunningCluster list) {
-        PeerHistory history = list == null || own.stopIfRestoredAgain(peer, list) ? null : PeerHistory.of(peer, list);
-        Inquiry done = new Inquiry(sent.connection(), sent.sentAt(), false, history, true);
-        if (inquiries.replace(peer, sent, done) && history != null && own.differsFrom(history)) {
-            if (!history.origin().equals(warned.put(peer, history.origin()))) {
-                warn(history);
+    private void onResponse(MemberId peer, Inquiry sent, @Nullable PeerHistory response) {
+        PeerHistory valid = response == null || own.stopIfRestoredAgain(response) ? null : response;
+        Inquiry done = new Inquiry(sent.connection(), sent.sentAt(), false, valid, true);
+        if (inquiries.replace(peer, sent, done)
+                && valid != null
+                && (own.differsFrom(valid) || own.isRestored() && valid.history() instanceof History.Unknown)) {
+            if (!valid.history().equals(warned.put(peer, valid.history()))) {
+                warn(valid);
             }
             own.stopIfOutnumbered(histories());
-            askSilentMembers();
-        }
-    }
-
-    /** A peer that does not count this member among its own has no reason to ask it. */
-    private void askSilentMembers() {
-        for (Member member : own.membership().members()) {
-            if (!own.isSelf(member.id()) && currentHistory(member.id()) == null) {
-                ask(member.id());
-            }
+            // A peer that does not count this member among its own has no reason to ask it.
+            own.otherMembers()
+                    .map(Member::id)
+                    .filter(id -> currentHistory(id) == null)
+                    .forEach(this::ask);
         }
     }
 
@@ -172,8 +179,8 @@ final class PeerHistories {
         LogFields.at(LOG, Level.WARN)
                 .addKeyValue("remote-peer-id", peer.id())
                 .addKeyValue("remote-peer-urls", peer.peerUrls())
-                .addKeyValue("remote-history", OriginConflictException.describe(peer.origin()))
-                .addKeyValue("local-history", OriginConflictException.describe(own.origin()))
+                .addKeyValue("remote-history", OriginConflictException.describe(peer.history()))
+                .addKeyValue("local-history", OriginConflictException.describe(own.history()))
                 .log("refusing a peer whose history began differently; restore the same backup on all members, or"
                         + " replace the members whose data you do not want to keep");
     }

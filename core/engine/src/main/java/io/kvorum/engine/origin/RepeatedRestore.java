@@ -1,5 +1,6 @@
 package io.kvorum.engine.origin;
 
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.runtime.Clock;
@@ -13,7 +14,8 @@ import org.slf4j.event.Level;
 
 /**
  * Keeps out a peer that {@linkplain OwnHistory#mayHaveMissedRestore may have missed} a second restore of the same backup. A member that
- * merely lags behind sees the same signs, so the peer is admitted if it is the leader, or if the others produce no leader. Any thread.
+ * lags behind and has no {@linkplain OwnHistory#confirms witness} sees the same signs, so the peer is admitted if it is the leader,
+ * or if the others produce no leader. Any thread.
  */
 final class RepeatedRestore {
     private static final Logger LOG = LoggerFactory.getLogger(RepeatedRestore.class);
@@ -33,11 +35,8 @@ final class RepeatedRestore {
         this.patienceNanoseconds = TIMEOUTS_WITHOUT_LEADER * timeout.toNanos();
     }
 
-    /** Called for every message. */
+    /** Called for every message to or from such a peer. */
     boolean keepsOut(PeerHistory peer, long connection) {
-        if (!own.mayHaveMissedRestore(peer)) {
-            return false;
-        }
         Optional<MemberId> leader = own.leader();
         if (leader.equals(Optional.of(peer.id()))) {
             return false;
@@ -46,6 +45,7 @@ final class RepeatedRestore {
         Suspicion last = suspicions.get(peer.id());
         if (last == null || last.connection() != connection) {
             last = new Suspicion(connection, now, now, false);
+            LOG.info("ignoring member {} until another member confirms that it has run since the restore", peer.id());
         }
         boolean certain = leader.isPresent() && now - last.since() >= patienceNanoseconds;
         if (certain && !last.warned()) {

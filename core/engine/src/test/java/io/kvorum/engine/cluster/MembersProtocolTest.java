@@ -32,7 +32,8 @@ class MembersProtocolTest {
                                 .build()),
                 List.of(new MemberId(5), new MemberId(-2)));
 
-        assertThat(MembersProtocol.decodeMembers(MembersProtocol.encode(members)))
+        assertThat(MembersProtocol.decodeHistory(MembersProtocol.encode(members))
+                        .list())
                 .isEqualTo(members);
     }
 
@@ -55,7 +56,7 @@ class MembersProtocolTest {
     @Test
     void anAnswerOfAnotherFormatIsRefused() {
         for (byte[] odd : List.of(new byte[0], new byte[] {2, 0}, new byte[] {1, 100}, new byte[] {1})) {
-            assertThatThrownBy(() -> MembersProtocol.decodeMembers(Bytes.wrap(odd)))
+            assertThatThrownBy(() -> MembersProtocol.decodeHistory(Bytes.wrap(odd)))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> MembersProtocol.decodeVersions(Bytes.wrap(odd)))
                     .isInstanceOf(IllegalArgumentException.class);

@@ -2,7 +2,9 @@ package io.kvorum.engine.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.engine.cluster.History;
 import io.kvorum.engine.cluster.MembersProtocol.Members;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.engine.join.JoinMessage.Running;
 import io.kvorum.engine.join.JoinMessage.Stage;
 import io.kvorum.engine.join.JoinMessage.Waiting;
@@ -59,6 +61,9 @@ final class EntryRulesTest {
             agreed    | running silent       |          | Ask
             empty     | unstarted silent     |          | Ask
             empty     | unstarted silent     | existing | Ask
+            agreed    | barrier AGREED       |          | these have not: {http://n2=it waits to restore a backup}
+            empty     | barrier EMPTY        |          | these have not: {http://n2=it waits to restore a backup}
+            lost      | barrier barrier      |          | no running member responds
             joining   | running silent       |          | Join
             joining   | removed silent       |          | StayOut
             removed   | removed silent       |          | StayOut
@@ -66,6 +71,7 @@ final class EntryRulesTest {
             removed   | silent silent        | early    | checking whether members
             removed   | silent silent        |          | StayOut
             restoring | unstarted unstarted  |          | Found
+            restoring | barrier unstarted    |          | Found
             restoring | unstarted silent     |          | waiting for the other founding members: peer-urls=[http://n3]
             restoring | unstarted EMPTY      |          | waiting for the other founding members: peer-urls=[http://n3]
             restoring | running silent       |          | has already run in this cluster
@@ -139,13 +145,21 @@ final class EntryRulesTest {
         MemberId id = new MemberId(number);
         io.kvorum.api.etcdserverpb.Member own = entry(number, number, true);
         return switch (state) {
-            case "running" -> new Running(new Members(CLUSTER, id, List.of(entry(1, 1, true), own), List.of()));
-            case "unstarted" -> new Running(new Members(CLUSTER, id, List.of(entry(1, 1, false), own), List.of()));
-            case "removed" -> new Running(new Members(CLUSTER, id, List.of(own), List.of(SELF)));
-            case "replaced" -> new Running(new Members(CLUSTER, id, List.of(own, entry(9, 1, true)), List.of(SELF)));
-            case "foreign" -> new Running(new Members(CLUSTER + 1, id, List.of(own), List.of()));
+            case "running" -> founded(new Members(CLUSTER, id, List.of(entry(1, 1, true), own), List.of()));
+            case "unstarted" -> founded(new Members(CLUSTER, id, List.of(entry(1, 1, false), own), List.of()));
+            case "removed" -> founded(new Members(CLUSTER, id, List.of(own), List.of(SELF)));
+            case "replaced" -> founded(new Members(CLUSTER, id, List.of(own, entry(9, 1, true)), List.of(SELF)));
+            case "foreign" -> founded(new Members(CLUSTER + 1, id, List.of(own), List.of()));
+            case "barrier" ->
+                new Running(new PeerHistory(
+                        new Members(CLUSTER, id, List.of(entry(1, 1, false), entry(number, number, false)), List.of()),
+                        new History.WaitingToFound()));
             default -> new Waiting(Stage.valueOf(state.replace("+", "")), state.startsWith("+") ? 0 : CLUSTER);
         };
+    }
+
+    private static JoinMessage founded(Members list) {
+        return new Running(new PeerHistory(list, new History.Founded()));
     }
 
     private static io.kvorum.api.etcdserverpb.Member entry(long id, int host, boolean started) {

@@ -33,6 +33,10 @@ public record PeerAdmission(Configuration configuration, NameService names, Runn
     @Override
     public CompletionStage<Decision> apply(
             Application application, Applicant.Directory directory, ClusterEvidence evidence) {
+        return CompletableFuture.completedFuture(decide(application, directory, evidence));
+    }
+
+    Decision decide(Application application, Applicant.Directory directory, ClusterEvidence evidence) {
         PeerParts parts = PeerParts.of(configuration).orElseThrow();
         try (OpenResources resources = new OpenResources()) {
             ThreadedNodeRuntime runtime = resources.opened(
@@ -42,12 +46,12 @@ public record PeerAdmission(Configuration configuration, NameService names, Runn
             Applicant applicant = new Applicant(application, directory, evidence, runtime, transport);
             releasePort.run();
             parts.part().run(transport::start);
-            return CompletableFuture.completedFuture(await(applicant, runtime, configuration));
+            return await(applicant, runtime);
         }
     }
 
     /** Starts the applicant, and blocks until it has decided. */
-    static Decision await(Applicant applicant, ThreadedNodeRuntime runtime, Configuration configuration) {
+    private Decision await(Applicant applicant, ThreadedNodeRuntime runtime) {
         CompletableFuture<Decision> decision = applicant.start().toCompletableFuture();
         runtime.halted()
                 .thenAccept(halt -> decision.completeExceptionally(

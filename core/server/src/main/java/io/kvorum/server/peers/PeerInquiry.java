@@ -1,6 +1,7 @@
 package io.kvorum.server.peers;
 
 import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.ClusterInquiry;
@@ -56,15 +57,17 @@ public final class PeerInquiry implements ClusterInquiry {
     }
 
     private List<RunningCluster> askMembers(List<String> urls, Duration limit, Level unreachable) {
-        List<RunningCluster> answers = new ArrayList<>();
-        ask(MembersProtocol.MEMBERS_CHANNEL, urls, limit)
-                .forEach(question -> answer(
-                                question,
-                                unreachable,
-                                answer -> RunningCluster.of(MembersProtocol.decodeMembers(answer)))
-                        .filter(known -> !known.members().isEmpty())
-                        .ifPresent(answers::add));
-        return answers;
+        return askHistories(urls, limit, unreachable).stream()
+                .map(peer -> RunningCluster.of(peer.list()))
+                .filter(known -> !known.members().isEmpty())
+                .toList();
+    }
+
+    /** @param unreachable the level at which a missing response is logged */
+    List<PeerHistory> askHistories(List<String> urls, Duration limit, Level unreachable) {
+        return ask(MembersProtocol.MEMBERS_CHANNEL, urls, limit).stream()
+                .flatMap(question -> answer(question, unreachable, MembersProtocol::decodeHistory).stream())
+                .toList();
     }
 
     @Override

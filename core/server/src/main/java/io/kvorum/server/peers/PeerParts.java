@@ -36,18 +36,8 @@ public record PeerParts(Configuration configuration, Part part) {
     /** For a member that runs. It reaches only the peers that share its history. */
     public PeerTransport create(NodeRuntime runtime, NodeIdentity identity, OwnHistory history) {
         RemovalCheck removal = new RemovalCheck(configuration, runtime, identity.memberId(), history);
-        PeerTransport transport = create(runtime, identity, new RefusedByPeers(runtime, removal));
-        return new OriginGate(transport, history, runtime.clock(), electionTimeout());
-    }
-
-    /** For a process that has a member's IDs but no state. */
-    public PeerTransport create(NodeRuntime runtime, NodeIdentity identity) {
-        return create(runtime, identity, new RefusedByPeers(runtime));
-    }
-
-    private PeerTransport create(NodeRuntime runtime, NodeIdentity identity, RefusedByPeers refusals) {
         TlsIdentities tls = identities();
-        return create(new Context(
+        PeerTransport transport = create(new Context(
                 runtime,
                 identity.memberId(),
                 identity.clusterId(),
@@ -58,7 +48,8 @@ public record PeerParts(Configuration configuration, Part part) {
                 Optional.of(tls.towardsPeers()),
                 SourceAddresses.of(configuration),
                 electionTimeout(),
-                refusals));
+                new RefusedByPeers(runtime, removal)));
+        return new OriginGate(transport, history, runtime.clock(), electionTimeout());
     }
 
     /** For somebody who asks before it knows its cluster; it listens nowhere and need not be started. */

@@ -1,19 +1,17 @@
 package io.kvorum.server.peers;
 
-import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.engine.origin.OwnHistory;
-import io.kvorum.engine.origin.PeerHistory;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.spi.MemberId;
-import io.kvorum.spi.consensus.Member;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Stops a member that a peer refuses as removed. A restored member verifies that first: it has a founder's ID, which the history before
@@ -44,7 +42,7 @@ final class RemovalCheck implements Runnable {
 
     @Override
     public void run() {
-        if (own.origin().isEmpty() || own.membership().removed().contains(self)) {
+        if (!own.isRestored() || own.membership().removed().contains(self)) {
             runtime.halt(Removal.REASON, null);
         } else if (runtime.clock().nanoseconds() - nextAt >= 0 && asking.compareAndSet(false, true)) {
             // The inquiry blocks, and a lane may share its thread with others.
@@ -54,23 +52,20 @@ final class RemovalCheck implements Runnable {
         }
     }
 
-    private void ask() {
+    /** Blocks. */
+    void ask() {
         try (PeerInquiry inquiry = new PeerInquiry(configuration, Path.of(configuration.dataDirectory()))) {
-            List<PeerHistory> histories = new ArrayList<>();
-            for (Member peer : own.membership().members()) {
-                if (!peer.id().equals(self)) {
-                    for (RunningCluster list : inquiry.askMembersIfRunning(peer.peerUrls(), TIMEOUT)) {
-                        PeerHistory history = PeerHistory.of(peer.id(), peer.peerUrls(), list);
-                        histories.add(history);
-                        if (list.removed().contains(self) && !own.differsFrom(history)) {
-                            runtime.halt(Removal.REASON, null);
-                            return;
-                        }
-                    }
-                }
+            List<String> urls =
+                    own.otherMembers().flatMap(peer -> peer.peerUrls().stream()).toList();
+            List<PeerHistory> peers = inquiry.askHistories(urls, TIMEOUT, Level.INFO);
+            if (peers.stream()
+                    .anyMatch(peer -> peer.history().equals(own.history())
+                            && peer.list().removed().contains(self))) {
+                runtime.halt(Removal.REASON, null);
+            } else {
+                warnOnce(peers);
+                own.stopIfOutnumbered(peers);
             }
-            warnOnce(histories);
-            own.stopIfOutnumbered(histories);
         } finally {
             nextAt = runtime.clock().nanoseconds() + PAUSE_NANOSECONDS;
             asking.set(false);

@@ -1,5 +1,6 @@
 package io.kvorum.simulation;
 
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.join.Applicant;
 import io.kvorum.engine.join.Application;
 import io.kvorum.engine.join.ClusterEvidence;
@@ -7,7 +8,6 @@ import io.kvorum.engine.join.Decision;
 import io.kvorum.engine.lifecycle.Admission;
 import io.kvorum.engine.lifecycle.LifeCycle;
 import io.kvorum.engine.lifecycle.MemberRunner;
-import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.engine.lifecycle.Stop;
 import io.kvorum.server.directory.LocalDirectory;
 import io.kvorum.simulation.host.ApplicantProcess;
@@ -198,7 +198,7 @@ final class HostProcess implements Admission, MemberRunner {
      * As in etcd, a wiped founder without {@code --auto-rejoin} is stopped only by a peer that remembers it. If no such peer responds,
      * the operator restarts the process with that flag.
      */
-    private CompletionStage<List<RunningCluster>> askPeers() {
+    private CompletionStage<List<Members>> askPeers() {
         applicant = Optional.of(hosts.applicantOf(host));
         boolean wiped = world.hadLeader();
         MemberId id = host.firstId();
@@ -210,11 +210,8 @@ final class HostProcess implements Admission, MemberRunner {
                             stopApplicant();
                             mustBeRefused = !host.isFounder()
                                     || responses.stream()
-                                            .anyMatch(
-                                                    cluster -> cluster.removed().contains(id)
-                                                            || cluster.find(id)
-                                                                    .filter(RunningCluster.KnownMember::started)
-                                                                    .isPresent());
+                                            .anyMatch(cluster ->
+                                                    cluster.removed().contains(id) || cluster.hasStarted(id));
                             if (!mustBeRefused && (wiped || !host.isMounted())) {
                                 restart();
                             }

@@ -3,7 +3,7 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.engine.lifecycle.RunningCluster.KnownMember;
+import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.server.directory.DataDirectory;
 import io.kvorum.server.directory.NodeIdentity;
 import io.kvorum.server.directory.NodeIdentity.Stage;
@@ -193,7 +193,7 @@ final class BirthTest {
     @Test
     void c64_aMemberThatMayHaveVotedJoinsAgainThoughTheOthersKnowIt() {
         join(Clusters.added(NEWCOMER, OWN_URL));
-        KnownMember published = Clusters.started(NEWCOMER, "n2", OWN_URL);
+        Member published = Clusters.started(NEWCOMER, "n2", OWN_URL);
         assertThatThrownBy(() -> join(published)).hasMessageContaining("has already been bootstrapped");
         directory.reach(Stage.PROMISED);
         Birth again = join(published);
@@ -201,7 +201,7 @@ final class BirthTest {
         assertThat(again.identity().stage()).isEqualTo(Stage.PROMISED);
     }
 
-    private Birth join(KnownMember self) {
+    private Birth join(Member self) {
         String other = "http://10.0.0.1:2380";
         FixedAnswers answers =
                 new FixedAnswers().at(other, Clusters.of(Clusters.started(new MemberId(1), "n1", other), self));

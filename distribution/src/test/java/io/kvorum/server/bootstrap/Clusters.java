@@ -1,7 +1,7 @@
 package io.kvorum.server.bootstrap;
 
-import io.kvorum.engine.lifecycle.RunningCluster;
-import io.kvorum.engine.lifecycle.RunningCluster.KnownMember;
+import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.spi.MemberId;
 import java.util.List;
 
@@ -11,15 +11,21 @@ final class Clusters {
 
     private Clusters() {}
 
-    static RunningCluster of(KnownMember... members) {
-        return new RunningCluster(ID, List.of(members), List.of());
+    static Members of(Member... members) {
+        return new Members(ID, new MemberId(1), List.of(members), List.of());
     }
 
-    static KnownMember started(MemberId id, String name, String... peerUrls) {
-        return new KnownMember(id, name, List.of(peerUrls), List.of("http://client"), false);
+    static Member started(MemberId id, String name, String... peerUrls) {
+        return added(id, peerUrls).toBuilder()
+                .setName(name)
+                .addClientURLs("http://client")
+                .build();
     }
 
-    static KnownMember added(MemberId id, String... peerUrls) {
-        return new KnownMember(id, "", List.of(peerUrls), List.of(), false);
+    static Member added(MemberId id, String... peerUrls) {
+        return Member.newBuilder()
+                .setID(id.value())
+                .addAllPeerURLs(List.of(peerUrls))
+                .build();
     }
 }

@@ -1,6 +1,6 @@
 package io.kvorum.server.bootstrap;
 
-import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,12 +13,12 @@ import java.util.Optional;
 final class FixedAnswers implements ClusterInquiry {
     static final String VERSION = "3.7.0";
 
-    private final Map<String, RunningCluster> answers = new LinkedHashMap<>();
+    private final Map<String, Members> answers = new LinkedHashMap<>();
     private final Map<String, Optional<String>> versions = new LinkedHashMap<>();
     private final List<String> asked = new ArrayList<>();
 
     /** A member that knows this cluster, and its version unless a test says otherwise. */
-    FixedAnswers at(String url, RunningCluster cluster) {
+    FixedAnswers at(String url, Members cluster) {
         answers.put(url, cluster);
         versions.putIfAbsent(url, Optional.of(VERSION));
         return this;
@@ -40,7 +40,7 @@ final class FixedAnswers implements ClusterInquiry {
     }
 
     @Override
-    public List<RunningCluster> askMembers(List<String> urls, Duration limit) {
+    public List<Members> askMembers(List<String> urls, Duration limit) {
         asked.addAll(urls);
         return urls.stream().map(answers::get).filter(Objects::nonNull).toList();
     }

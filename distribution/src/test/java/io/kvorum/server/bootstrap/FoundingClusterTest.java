@@ -3,8 +3,8 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.join.Founders;
-import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -208,7 +208,8 @@ final class FoundingClusterTest {
             "--peer-transport=memory"
         };
         MemberId removed = found(flags).ownId();
-        RunningCluster running = new RunningCluster(1, List.of(Clusters.added(new MemberId(7), ONE)), List.of(removed));
+        Members running =
+                new Members(1, new MemberId(7), List.of(Clusters.added(new MemberId(7), ONE)), List.of(removed));
         assertThatThrownBy(() -> ManualStart.in(data, Settings.of(flags), NAMES, new FixedAnswers().at(TWO, running)))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageContaining("start the new one with --initial-cluster-state=existing");

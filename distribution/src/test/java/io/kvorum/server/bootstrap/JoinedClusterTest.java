@@ -3,7 +3,8 @@ package io.kvorum.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
 import java.nio.file.Path;
@@ -17,9 +18,9 @@ final class JoinedClusterTest {
     private static final String THREE = "http://10.0.0.3:2380";
     private static final FixedNames NAMES = new FixedNames().host("three.example.com", "10.0.0.3");
     private static final MemberId OWN = new MemberId(3);
-    private static final RunningCluster.KnownMember N1 = Clusters.started(new MemberId(1), "n1", ONE);
-    private static final RunningCluster.KnownMember N2 = Clusters.started(new MemberId(2), "n2", TWO);
-    private static final RunningCluster WITH_US = Clusters.of(N1, N2, Clusters.added(OWN, THREE));
+    private static final Member N1 = Clusters.started(new MemberId(1), "n1", ONE);
+    private static final Member N2 = Clusters.started(new MemberId(2), "n2", TWO);
+    private static final Members WITH_US = Clusters.of(N1, N2, Clusters.added(OWN, THREE));
 
     @TempDir
     Path data;
@@ -113,7 +114,7 @@ final class JoinedClusterTest {
     /** etcd lets it in, and it may vote a second time in a term, or elect a leader that misses what it once confirmed. */
     @Test
     void aMemberThatLostItsDataDoesNotJoinUnderItsOldId() {
-        RunningCluster cluster = Clusters.of(N1, N2, Clusters.started(OWN, "n3", THREE));
+        Members cluster = Clusters.of(N1, N2, Clusters.started(OWN, "n3", THREE));
         assertThatThrownBy(() -> join(new FixedAnswers().at(ONE, cluster), listed()))
                 .hasMessageStartingWith("member 3 has already been bootstrapped;");
     }

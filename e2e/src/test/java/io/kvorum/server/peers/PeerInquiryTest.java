@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.MembersProtocol;
-import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
@@ -115,9 +115,9 @@ final class PeerInquiryTest {
         answerMembers(member(1, url));
         answerVersion("3.8.0");
         member.start();
-        RunningCluster cluster = inquiry.askMembers(List.of(url), LIMIT).get(0);
+        Members cluster = inquiry.askMembers(List.of(url), LIMIT).get(0);
         assertThat(cluster.clusterId()).isEqualTo(CLUSTER);
-        assertThat(cluster.members().get(0).peerUrls()).containsExactly(url);
+        assertThat(cluster.members().get(0).getPeerURLsList()).containsExactly(url);
         assertThat(inquiry.askClusterVersion(url, LIMIT)).contains("3.8.0");
     }
 
@@ -145,7 +145,7 @@ final class PeerInquiryTest {
         member.channel(MembersProtocol.MEMBERS_CHANNEL).receive(new Patient(known, 2));
         member.start();
         assertThat(inquiry.askMembers(List.of(url, url), LIMIT))
-                .extracting(RunningCluster::clusterId)
+                .extracting(Members::clusterId)
                 .containsExactly(CLUSTER, CLUSTER);
     }
 

@@ -1,11 +1,11 @@
 package io.kvorum.simulation.host;
 
 import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.join.Applicant;
 import io.kvorum.engine.join.Application;
 import io.kvorum.engine.join.ClusterEvidence;
 import io.kvorum.engine.join.Decision;
-import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.peer.PeerChannel;
@@ -75,14 +75,14 @@ public final class ApplicantProcess {
     }
 
     /** Returns the member lists of the peers that respond within a second. */
-    public CompletionStage<List<RunningCluster>> askMembers(List<String> urls) {
-        List<RunningCluster> responses = new ArrayList<>();
+    public CompletionStage<List<Members>> askMembers(List<String> urls) {
+        List<Members> responses = new ArrayList<>();
         PeerChannel channel = transport.channel(MembersProtocol.MEMBERS_CHANNEL);
         return CompletableFuture.allOf(urls.stream()
                         .map(url -> channel.call(
                                         new PeerTarget.Address(url), MembersProtocol.REQUEST, Duration.ofSeconds(1))
-                                .thenAccept(response -> responses.add(RunningCluster.of(
-                                        MembersProtocol.decodeHistory(response).list())))
+                                .thenAccept(response -> responses.add(
+                                        MembersProtocol.decodeHistory(response).list()))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((all, someFailed) -> responses);

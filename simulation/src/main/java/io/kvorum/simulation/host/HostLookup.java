@@ -1,10 +1,11 @@
 package io.kvorum.simulation.host;
 
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.join.Application;
 import io.kvorum.engine.join.Founders;
 import io.kvorum.engine.lifecycle.ClusterLookup;
-import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ExternalIdentity;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param askPeers fetches the member lists of the other hosts over the simulated network
  */
-public record HostLookup(Application flags, Supplier<CompletionStage<List<RunningCluster>>> askPeers)
+public record HostLookup(Application flags, Supplier<CompletionStage<List<Members>>> askPeers)
         implements ClusterLookup {
     @Override
     public boolean expectsExistingCluster() {
@@ -39,7 +40,7 @@ public record HostLookup(Application flags, Supplier<CompletionStage<List<Runnin
     }
 
     @Override
-    public CompletionStage<List<RunningCluster>> askOtherFounders(Founders listed) {
+    public CompletionStage<List<Members>> askOtherFounders(Founders listed) {
         return askPeers.get();
     }
 
@@ -53,8 +54,9 @@ public record HostLookup(Application flags, Supplier<CompletionStage<List<Runnin
         return askPeers.get()
                 .thenApply(responses -> responses.stream()
                         .flatMap(cluster -> cluster.members().stream()
-                                .filter(member -> member.peerUrls().equals(flags.peerUrls()) && member.started())
-                                .map(member -> new Added(cluster, member.id())))
+                                .filter(member -> member.getPeerURLsList().equals(flags.peerUrls())
+                                        && member.getClientURLsCount() > 0)
+                                .map(member -> new Added(cluster, new MemberId(member.getID()))))
                         .findFirst()
                         .orElseThrow(() -> new ComponentException("no peer lists a member at " + flags.peerUrls())));
     }

@@ -9,6 +9,7 @@ import io.kvorum.api.etcdserverpb.MemberListResponse;
 import io.kvorum.api.etcdserverpb.ResponseHeader;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.MemberId;
+import io.kvorum.spi.consensus.Membership;
 import io.kvorum.spi.peer.OpenChannel;
 import io.kvorum.state.origin.Origin;
 import java.io.ByteArrayOutputStream;
@@ -66,6 +67,20 @@ public final class MembersProtocol {
             return members.stream()
                     .filter(member -> member.getID() == id.value())
                     .findFirst();
+        }
+
+        /** Whether the answering member has applied the start of this one. */
+        public boolean hasStarted(MemberId id) {
+            return find(id).filter(member -> member.getClientURLsCount() > 0).isPresent();
+        }
+
+        public Membership membership() {
+            return new Membership(
+                    members.stream()
+                            .map(member -> new io.kvorum.spi.consensus.Member(
+                                    new MemberId(member.getID()), member.getPeerURLsList(), member.getIsLearner()))
+                            .toList(),
+                    removed);
         }
     }
 

@@ -26,9 +26,4 @@ public record PeerHistory(MembersProtocol.Members list, History history) {
     public List<String> peerUrls() {
         return list.find(id()).<List<String>>map(Member::getPeerURLsList).orElse(List.of());
     }
-
-    /** Whether the peer has applied the start of this member. */
-    public boolean hasStarted(MemberId member) {
-        return list.find(member).filter(known -> known.getClientURLsCount() > 0).isPresent();
-    }
 }

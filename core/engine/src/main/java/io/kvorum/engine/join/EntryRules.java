@@ -1,11 +1,9 @@
 package io.kvorum.engine.join;
 
-import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.cluster.PeerHistory;
 import io.kvorum.engine.join.JoinMessage.Stage;
 import io.kvorum.spi.MemberId;
-import io.kvorum.spi.consensus.Membership;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,14 +184,7 @@ record EntryRules(
     }
 
     static Decision join(MemberId id, Members view) {
-        List<io.kvorum.spi.consensus.Member> members =
-                view.members().stream().map(EntryRules::toConsensus).toList();
-        return new Decision.Join(view.clusterId(), id, new Membership(members, view.removed()));
-    }
-
-    private static io.kvorum.spi.consensus.Member toConsensus(Member member) {
-        return new io.kvorum.spi.consensus.Member(
-                JoinIds.idOf(member), member.getPeerURLsList(), member.getIsLearner());
+        return new Decision.Join(view.clusterId(), id, view.membership());
     }
 
     /** A restore would bring old data back under an ID that has voted since, so every other founder must rule that out. */
@@ -204,7 +195,7 @@ record EntryRules(
                 return refuse("the other members already form a cluster without " + application.name()
                         + "; add it with \"kvorumctl member add\" and start it with --initial-cluster-state=existing");
             }
-            if (peer.hasStarted(id)) {
+            if (peer.list().hasStarted(id)) {
                 return refuse("member " + application.name() + " has already run in this cluster and must not return"
                         + " with old or no data; it has to be replaced");
             }

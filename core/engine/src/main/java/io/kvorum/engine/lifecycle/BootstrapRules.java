@@ -1,5 +1,6 @@
 package io.kvorum.engine.lifecycle;
 
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.join.Founders;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
@@ -42,7 +43,7 @@ final class BootstrapRules {
 
     private static CompletionStage<NewMember> join(ClusterLookup lookup, boolean hasLog) {
         return lookup.findCluster().thenApply(added -> {
-            RunningCluster cluster = added.cluster();
+            Members cluster = added.cluster();
             if (!hasLog) {
                 requireUnused(added.ownId(), cluster);
             }
@@ -60,8 +61,8 @@ final class BootstrapRules {
     }
 
     /** A member that has lost its data could vote twice in one term. */
-    private static void requireUnused(MemberId id, RunningCluster cluster) {
-        if (cluster.find(id).filter(RunningCluster.KnownMember::started).isPresent()) {
+    private static void requireUnused(MemberId id, Members cluster) {
+        if (cluster.hasStarted(id)) {
             throw new ComponentException(
                     "member " + id
                             + " has already been bootstrapped; restore its data directory, or start it with --auto-rejoin to have it replaced");

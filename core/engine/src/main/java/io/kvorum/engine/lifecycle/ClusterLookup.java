@@ -1,5 +1,6 @@
 package io.kvorum.engine.lifecycle;
 
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.join.Founders;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.ExternalIdentity;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletionStage;
  */
 public interface ClusterLookup {
     /** A running cluster, and the ID that {@code member add} has given to this process's peer URLs. */
-    record Added(RunningCluster cluster, MemberId ownId) {}
+    record Added(Members cluster, MemberId ownId) {}
 
     /** Whether {@code --initial-cluster-state} is {@code existing}. */
     boolean expectsExistingCluster();
@@ -28,7 +29,7 @@ public interface ClusterLookup {
     Founders listedFounders();
 
     /** The responses of those that are running; none if the consensus plug-in lets a member return without its data. */
-    CompletionStage<List<RunningCluster>> askOtherFounders(Founders listed);
+    CompletionStage<List<Members>> askOtherFounders(Founders listed);
 
     /** Registers with the discovery service, if there is one, and waits for the other founders. */
     Founders discover(Founders listed);

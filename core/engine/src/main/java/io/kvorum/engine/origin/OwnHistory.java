@@ -96,7 +96,7 @@ public final class OwnHistory {
     boolean stopIfRestoredAgain(PeerHistory peer) {
         boolean again = isRestored()
                 && history.equals(peer.history())
-                && peer.hasStarted(self)
+                && peer.list().hasStarted(self)
                 && consensus
                         .map(Consensus::status)
                         .filter(OwnHistory::hasNoHistory)
@@ -111,14 +111,16 @@ public final class OwnHistory {
     boolean mayHaveMissedRestore(PeerHistory peer) {
         return !started.test(peer.id())
                 && started.test(self)
-                && peer.hasStarted(self)
-                && peer.hasStarted(peer.id())
+                && peer.list().hasStarted(self)
+                && peer.list().hasStarted(peer.id())
                 && membership.find(peer.id()).isPresent();
     }
 
     /** Whether a member that has run with this one since the restore has applied the peer's start. This member is then merely behind. */
     boolean confirms(PeerHistory witness, MemberId peer) {
-        return history.equals(witness.history()) && started.test(witness.id()) && witness.hasStarted(peer);
+        return history.equals(witness.history())
+                && started.test(witness.id())
+                && witness.list().hasStarted(peer);
     }
 
     Optional<MemberId> leader() {

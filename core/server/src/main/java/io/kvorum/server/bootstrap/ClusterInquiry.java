@@ -1,6 +1,6 @@
 package io.kvorum.server.bootstrap;
 
-import io.kvorum.engine.lifecycle.RunningCluster;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +12,10 @@ public interface ClusterInquiry extends AutoCloseable {
      *
      * @return their answers in the order of the URLs, without those who do not answer in time or know no members yet
      */
-    List<RunningCluster> askMembers(List<String> urls, Duration limit);
+    List<Members> askMembers(List<String> urls, Duration limit);
 
     /** Like {@link #askMembers}, for members that may not have started yet: a missing response is no reason to warn. */
-    default List<RunningCluster> askMembersIfRunning(List<String> urls, Duration limit) {
+    default List<Members> askMembersIfRunning(List<String> urls, Duration limit) {
         return askMembers(urls, limit);
     }
 

@@ -1,8 +1,8 @@
 package io.kvorum.server.bootstrap;
 
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.join.Founders;
 import io.kvorum.engine.lifecycle.ClusterLookup;
-import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.Release;
 import io.kvorum.server.config.setting.ClusterSettings;
@@ -76,7 +76,7 @@ public final class FirstStart implements ClusterLookup {
     }
 
     @Override
-    public CompletionStage<List<RunningCluster>> askOtherFounders(Founders listed) {
+    public CompletionStage<List<Members>> askOtherFounders(Founders listed) {
         Part consensus = configuration.parts().consensus();
         if (consensus.call(() -> ((ConsensusFactory) consensus.factory()).allowsSecondLife())) {
             return CompletableFuture.completedFuture(List.of());
@@ -117,7 +117,7 @@ public final class FirstStart implements ClusterLookup {
     private JoinedCluster match(InitialCluster listed, ClusterInquiry inquiry) {
         ComponentException mismatch = new ComponentException("cannot fetch cluster info from peer urls: could not"
                 + " retrieve cluster information from the given URLs");
-        for (RunningCluster running : inquiry.askMembers(listed.urlsOfOthers(name), INQUIRY)) {
+        for (Members running : inquiry.askMembers(listed.urlsOfOthers(name), INQUIRY)) {
             try {
                 return JoinedCluster.of(listed, name, running, names);
             } catch (ComponentException different) {

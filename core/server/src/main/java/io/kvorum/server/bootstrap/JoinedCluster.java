@@ -1,7 +1,7 @@
 package io.kvorum.server.bootstrap;
 
-import io.kvorum.engine.lifecycle.RunningCluster;
-import io.kvorum.engine.lifecycle.RunningCluster.KnownMember;
+import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import java.util.List;
@@ -12,17 +12,17 @@ import java.util.Optional;
  *
  * @param ownId of the member that starts
  */
-record JoinedCluster(RunningCluster cluster, MemberId ownId) {
+record JoinedCluster(Members cluster, MemberId ownId) {
     /** Fails in etcd's words unless the listed members are those of the cluster, matched by their peer URLs. */
-    static JoinedCluster of(InitialCluster listed, String ownName, RunningCluster cluster, NameService names) {
+    static JoinedCluster of(InitialCluster listed, String ownName, Members cluster, NameService names) {
         if (cluster.members().size() != listed.urlsByName().size()) {
             throw invalid(cluster, "member count is unequal");
         }
         MemberId ownId = null;
-        for (KnownMember member : cluster.members()) {
+        for (Member member : cluster.members()) {
             String name = nameOf(member, listed, cluster, names);
             if (name.equals(ownName)) {
-                ownId = member.id();
+                ownId = new MemberId(member.getID());
             }
         }
         if (ownId == null) {
@@ -31,11 +31,11 @@ record JoinedCluster(RunningCluster cluster, MemberId ownId) {
         return new JoinedCluster(cluster, ownId);
     }
 
-    private static String nameOf(KnownMember member, InitialCluster listed, RunningCluster cluster, NameService names) {
+    private static String nameOf(Member member, InitialCluster listed, Members cluster, NameService names) {
         String difference = "";
         for (String name : listed.urlsByName().keySet()) {
             List<String> urls = listed.urlsByName().get(name).stream().sorted().toList();
-            Optional<String> found = PeerUrlComparison.difference(member.peerUrls(), urls, names);
+            Optional<String> found = PeerUrlComparison.difference(member.getPeerURLsList(), urls, names);
             if (found.isEmpty()) {
                 return name;
             }
@@ -43,11 +43,25 @@ record JoinedCluster(RunningCluster cluster, MemberId ownId) {
         }
         throw invalid(
                 cluster,
-                "PeerURLs: no match found for existing member (" + member.id() + ", "
-                        + RunningCluster.spaced(member.peerUrls()) + "), last resolver error (" + difference + ")");
+                "PeerURLs: no match found for existing member (" + new MemberId(member.getID()) + ", "
+                        + spaced(member.getPeerURLsList()) + "), last resolver error (" + difference + ")");
     }
 
-    private static ComponentException invalid(RunningCluster cluster, String why) {
-        return new ComponentException("error validating peerURLs " + cluster + ": " + why);
+    private static ComponentException invalid(Members cluster, String why) {
+        return new ComponentException("error validating peerURLs {ClusterID:" + Long.toHexString(cluster.clusterId())
+                + " Members:"
+                + spaced(cluster.members().stream().map(JoinedCluster::describe).toList()) + " RemovedMemberIDs:"
+                + spaced(cluster.removed().stream().map(MemberId::toString).toList()) + "}: " + why);
+    }
+
+    /** As etcd prints it. */
+    private static String describe(Member member) {
+        return "&{ID:" + new MemberId(member.getID()) + " RaftAttributes:{PeerURLs:" + spaced(member.getPeerURLsList())
+                + " IsLearner:" + member.getIsLearner() + "} Attributes:{Name:" + member.getName() + " ClientURLs:"
+                + spaced(member.getClientURLsList()) + "}}";
+    }
+
+    private static String spaced(List<String> words) {
+        return "[" + String.join(" ", words) + "]";
     }
 }

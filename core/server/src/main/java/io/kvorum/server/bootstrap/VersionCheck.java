@@ -1,8 +1,9 @@
 package io.kvorum.server.bootstrap;
 
-import io.kvorum.engine.lifecycle.RunningCluster.KnownMember;
+import io.kvorum.api.etcdserverpb.Member;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.spi.MemberId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,8 +30,8 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
     void require(JoinedCluster joined) {
         Version newest = Version.parse(own).orElseThrow();
         boolean fits = false;
-        for (KnownMember member : joined.cluster().members()) {
-            if (member.id().equals(joined.ownId())) {
+        for (Member member : joined.cluster().members()) {
+            if (member.getID() == joined.ownId().value()) {
                 continue;
             }
             Optional<Version> version = ask(member);
@@ -48,14 +49,14 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
         }
     }
 
-    private Optional<Version> ask(KnownMember member) {
-        for (String url : member.peerUrls()) {
+    private Optional<Version> ask(Member member) {
+        for (String url : member.getPeerURLsList()) {
             Optional<String> text = inquiry.askClusterVersion(url, INQUIRY);
             if (text.isPresent()) {
                 Optional<Version> version = Version.parse(text.get());
                 if (version.isEmpty()) {
                     LogFields.at(LOG, Level.WARN)
-                            .addKeyValue("remote-member-id", member.id())
+                            .addKeyValue("remote-member-id", new MemberId(member.getID()))
                             .addKeyValue("remote-member-cluster-version", text.get())
                             .log("failed to parse cluster version of remote member");
                 }
@@ -65,9 +66,9 @@ record VersionCheck(ClusterInquiry inquiry, String own) {
         return Optional.empty();
     }
 
-    private ComponentException incompatible(KnownMember member, Version version, String how) {
+    private ComponentException incompatible(Member member, Version version, String how) {
         LogFields.at(LOG, Level.WARN)
-                .addKeyValue("remote-member-id", member.id())
+                .addKeyValue("remote-member-id", new MemberId(member.getID()))
                 .addKeyValue("remote-member-cluster-version", version)
                 .addKeyValue("minimum-cluster-version-supported", OLDEST)
                 .addKeyValue("local-server-version", own)

@@ -1,8 +1,8 @@
 package io.kvorum.server.peers;
 
 import io.kvorum.engine.cluster.MembersProtocol;
+import io.kvorum.engine.cluster.MembersProtocol.Members;
 import io.kvorum.engine.cluster.PeerHistory;
-import io.kvorum.engine.lifecycle.RunningCluster;
 import io.kvorum.formats.log.LogFields;
 import io.kvorum.server.bootstrap.ClusterInquiry;
 import io.kvorum.server.config.Configuration;
@@ -47,18 +47,18 @@ public final class PeerInquiry implements ClusterInquiry {
     }
 
     @Override
-    public List<RunningCluster> askMembers(List<String> urls, Duration limit) {
+    public List<Members> askMembers(List<String> urls, Duration limit) {
         return askMembers(urls, limit, Level.WARN);
     }
 
     @Override
-    public List<RunningCluster> askMembersIfRunning(List<String> urls, Duration limit) {
+    public List<Members> askMembersIfRunning(List<String> urls, Duration limit) {
         return askMembers(urls, limit, Level.INFO);
     }
 
-    private List<RunningCluster> askMembers(List<String> urls, Duration limit, Level unreachable) {
+    private List<Members> askMembers(List<String> urls, Duration limit, Level unreachable) {
         return askHistories(urls, limit, unreachable).stream()
-                .map(peer -> RunningCluster.of(peer.list()))
+                .map(PeerHistory::list)
                 .filter(known -> !known.members().isEmpty())
                 .toList();
     }

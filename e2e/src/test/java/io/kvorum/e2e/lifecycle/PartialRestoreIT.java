@@ -4,12 +4,15 @@ import static io.kvorum.e2e.cluster.MixedReleaseCluster.Build.CURRENT;
 import static io.kvorum.e2e.cluster.MixedReleaseCluster.Build.LAST_RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.api.etcdserverpb.Member;
+import io.kvorum.api.etcdserverpb.MemberListRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.SnapshotRequest;
 import io.kvorum.e2e.cluster.Clusters;
 import io.kvorum.e2e.cluster.MixedReleaseCluster;
 import io.kvorum.server.process.LastRelease;
 import io.kvorum.server.process.ServerProcess;
+import io.kvorum.testing.Await;
 import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.io.IOException;
@@ -17,14 +20,22 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores with the cluster's own flags and token, so that the IDs match. {@code RestoreSimulationTest} has all the orders. */
 final class PartialRestoreIT {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
+    private static final String[] AUTOMATIC = {
+        "--auto-rejoin", "--join-secret=a secret of the cluster", "--promotion-delay=200ms"
+    };
 
     @TempDir
     Path directory;
@@ -91,6 +102,92 @@ final class PartialRestoreIT {
             mixed.restart(cluster.member(1), CURRENT);
             assertServe(cluster.members(), 12);
         }
+    }
+
+    @Test
+    void aClusterOfBothReleasesIsRestoredHealsAndGrows() throws IOException {
+        try (MixedReleaseCluster mixed = MixedReleaseCluster.start(directory, LAST_RELEASE, CURRENT, CURRENT)) {
+            TestCluster cluster = mixed.cluster();
+            TestMember older = cluster.member(1);
+            TestMember current = cluster.member(2);
+            put(cluster, 10);
+            Path backup = save(current);
+            put(cluster, 10);
+            cluster.members().forEach(TestMember::kill);
+
+            restoreAfterBarrier(cluster, backup, older);
+            assertServe(cluster.members(), 11);
+
+            cluster.transferLeadership(current);
+            wipeAndAwaitReplacement(cluster, older);
+            LastRelease.assertRunsFrom(LastRelease.home(), older.process().pid());
+
+            cluster.transferLeadership(older);
+            wipeAndAwaitReplacement(cluster, current);
+
+            cluster.newMember("n4", AUTOMATIC).launch("--join=" + older.peerUrl());
+            assertServe(cluster.members(), 11);
+            awaitVoters(cluster, 4);
+        }
+    }
+
+    /** A founder that leaves the barrier before the others have reached it must be running before they can leave. */
+    private void restoreAfterBarrier(TestCluster cluster, Path backup, TestMember older) throws IOException {
+        Map<TestMember, ServerProcess> barriers = new LinkedHashMap<>();
+        try {
+            for (TestMember member : cluster.members()) {
+                Path folder = Files.createTempDirectory(directory, "barrier");
+                ServerProcess barrier = member.equals(older)
+                        ? ServerProcess.packagedIn(LastRelease.home(), folder)
+                        : ServerProcess.in(folder);
+                barriers.put(
+                        member,
+                        barrier.run(List.of(
+                                "await-founders",
+                                "--name=" + member.name(),
+                                "--initial-cluster=" + cluster.initialCluster(),
+                                "--initial-advertise-peer-urls=" + member.peerUrl(),
+                                "--listen-peer-urls=" + member.listenPeerUrl())));
+            }
+            List<TestMember> waiting = new ArrayList<>(barriers.keySet());
+            while (!waiting.isEmpty()) {
+                Predicate<TestMember> hasLeft =
+                        member -> !Objects.requireNonNull(barriers.get(member)).isAlive();
+                Await.until(
+                        () -> "a founder to leave the barrier",
+                        () -> waiting.stream().anyMatch(hasLeft));
+                TestMember member = waiting.stream().filter(hasLeft).findFirst().orElseThrow();
+                ServerProcess barrier = Objects.requireNonNull(barriers.get(member));
+                assertThat(barrier.exitStatus()).as(barrier::log).isZero();
+                waiting.remove(member);
+                restore(cluster, member, backup);
+                member.launch(AUTOMATIC);
+            }
+        } finally {
+            barriers.values().forEach(ServerProcess::close);
+        }
+    }
+
+    private void wipeAndAwaitReplacement(TestCluster cluster, TestMember member) throws IOException {
+        long id = member.awaitStatus().getHeader().getMemberId();
+        member.kill();
+        moveDataAway(member);
+        member.launch(AUTOMATIC);
+        assertServe(cluster.members(), 11);
+        assertThat(member.awaitStatus().getHeader().getMemberId()).isNotEqualTo(id);
+        awaitVoters(cluster, 3);
+    }
+
+    private static void awaitVoters(TestCluster cluster, int count) {
+        MemberListRequest request =
+                MemberListRequest.newBuilder().setLinearizable(true).build();
+        Await.until(() -> count + " voters and no learner:\n" + cluster.logs(), () -> {
+            List<Member> members = Clusters.client(cluster.member(3))
+                    .cluster()
+                    .memberList(request)
+                    .getMembersList();
+            return members.size() == count && members.stream().noneMatch(Member::getIsLearner);
+        });
     }
 
     private static void assertRefused(TestMember member) {

@@ -146,7 +146,7 @@ final class Startup {
     private void comparePeerUrls() {
         if (get(Birth.class).bootstrap() instanceof Bootstrap.Restart) {
             Engine engine = get(Engine.class);
-            new PeerUrlCheck(configuration, get(NodeIdentity.class).memberId(), engine::membership)
+            new PeerUrlCheck(configuration, get(NodeIdentity.class), engine::membership)
                     .start(get(ThreadedNodeRuntime.class), engine.machine().lane(), engine.ready());
         }
     }

@@ -6,40 +6,99 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.kvorum.api.etcdserverpb.MemberAddRequest;
+import io.kvorum.api.etcdserverpb.MemberRemoveRequest;
+import io.kvorum.client.EtcdClient;
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.peers.PeerUrlCheck;
 import io.kvorum.testing.Await;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A member that has a quorum. {@link NewAddressesIT} covers those that have none. */
+@Tag("slow")
 final class PeerUrlWarningTest {
     private static final String STORED = "http://127.0.0.1:1";
     private static final String MOVED = "http://127.0.0.1:2";
 
+    private final Logger logger = (Logger) LoggerFactory.getLogger(PeerUrlCheck.class);
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
-    @Test
-    void onlyAFlagThatDiffersFromTheStoredUrlCausesAWarning(@TempDir Path directory) {
-        Logger logger = (Logger) LoggerFactory.getLogger(PeerUrlCheck.class);
+    @BeforeEach
+    void captureWarnings() {
         log.start();
         logger.addAppender(log);
         logger.setLevel(Level.WARN); // other tests in this JVM change the root logger
-        try {
-            advertising(STORED, directory).start().close();
-            advertising(STORED, directory).start().close();
-            member(directory).start().close();
-            try (Kvorum moved = advertising(MOVED, directory).start()) {
-                Await.until(() -> "a warning", () -> !warnings().isEmpty());
-            }
-            assertThat(warnings()).singleElement().asString().contains(STORED, "--peer-urls=" + MOVED);
-        } finally {
-            logger.detachAppender(log);
-            logger.setLevel(null);
+    }
+
+    @AfterEach
+    void restoreLogger() {
+        logger.detachAppender(log);
+        logger.setLevel(null);
+    }
+
+    @Test
+    void onlyAFlagThatDiffersFromTheStoredUrlCausesAWarning(@TempDir Path directory) {
+        advertising(STORED, directory).start().close();
+        advertising(STORED, directory).start().close();
+        member(directory).start().close();
+        restartUntilWarned(advertising(MOVED, directory));
+
+        assertThat(warnings()).singleElement().asString().contains(STORED, "--peer-urls=" + MOVED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {STORED, MOVED})
+    void aMemberThatRanAloneSaysThatItIgnoresAListOfThree(String url, @TempDir Path directory) {
+        advertising(STORED, directory).start().close();
+
+        restartUntilWarned(listedWithOthers(url, directory));
+
+        assertThat(warnings())
+                .singleElement()
+                .asString()
+                .contains(
+                        "--initial-cluster is ignored", "move " + directory.resolve("member"), "kvorumctl member add");
+    }
+
+    /** The last start moves the member, so that the check is known to have run. */
+    @Test
+    void aClusterThatHasShrunkToOneMemberKeepsItsFlagsWithoutAWarning(@TempDir Path directory) {
+        try (Kvorum member = advertising(STORED, directory).start()) {
+            EtcdClient client = member.client();
+            MemberAddRequest learner = MemberAddRequest.newBuilder()
+                    .addPeerURLs("http://127.0.0.1:3")
+                    .setIsLearner(true)
+                    .build();
+            long id = client.cluster().memberAdd(learner).getMember().getID();
+            client.cluster()
+                    .memberRemove(MemberRemoveRequest.newBuilder().setID(id).build());
         }
+
+        listedWithOthers(STORED, directory).start().close();
+        restartUntilWarned(listedWithOthers(MOVED, directory));
+
+        assertThat(warnings()).singleElement().asString().startsWith("--initial-advertise-peer-urls");
+    }
+
+    private void restartUntilWarned(Kvorum.Builder member) {
+        try (Kvorum running = member.start()) {
+            Await.until(() -> "a warning", () -> !warnings().isEmpty());
+        }
+    }
+
+    private static Kvorum.Builder listedWithOthers(String url, Path directory) {
+        return member(directory)
+                .setting("initial-advertise-peer-urls", url)
+                .setting("initial-cluster", "default=" + url + ",n2=http://127.0.0.1:3,n3=http://127.0.0.1:4");
     }
 
     private List<String> warnings() {

@@ -79,7 +79,8 @@ final class RestoredCluster {
     void restore(int member, Backup backup) {
         replace(member, new Bootstrap.New(founders));
         SimulatedNode node = node(member);
-        backup.restore(members.simulation, node, Path.of("node-" + node.id()), founders);
+        assertThat(backup.restore(members.simulation, node, Path.of("node-" + node.id()), founders))
+                .isPresent();
     }
 
     /** Starts a founder without data, as {@code --initial-cluster-state=existing} does. */

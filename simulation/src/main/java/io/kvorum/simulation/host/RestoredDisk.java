@@ -42,14 +42,17 @@ public record RestoredDisk(DiskImage image, Membership founders) {
         try (DataDirectory directory = DataDirectory.open(
                 new MountPoint(() -> volume), () -> Instant.EPOCH, MountPoint.DATA, Optional.empty(), false)) {
             HostDirectory.PLUGINS.record(directory, SimulatedNode.CLUSTER_ID, self.id());
-            Membership recorded = new Backup(new WriteBatch(), 1)
+            Optional<Membership> recorded = new Backup(new WriteBatch(), 1)
                     .restore(simulation, node, directory.of("storage").getParent(), founders);
-            node.startNextIn(new HostedStart(directory, new Bootstrap.New(recorded)));
+            if (recorded.isEmpty()) {
+                return Optional.empty();
+            }
+            node.startNextIn(new HostedStart(directory, new Bootstrap.New(recorded.get())));
             node.start();
             simulation.runFor(Duration.ofMillis(100));
             node.crash(CrashLoss.NOTHING);
             return node.keepsFilesOnSimulatedDisk()
-                    ? Optional.of(new RestoredDisk(node.image(), recorded))
+                    ? Optional.of(new RestoredDisk(node.image(), recorded.get()))
                     : Optional.empty();
         } finally {
             node.disk().discard();

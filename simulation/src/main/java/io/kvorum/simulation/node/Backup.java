@@ -15,6 +15,7 @@ import io.kvorum.tck.sim.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The rows of a store's keys, up to a revision. */
@@ -23,9 +24,10 @@ public record Backup(WriteBatch rows, long revision) {
      * Fills the storage of a member that has never run, as a restore does.
      *
      * @param directory the member's directory
-     * @return the founders with their origin
+     * @return the founders with their origin; empty if the storage does not flush in virtual time, as one with real threads may not
      */
-    public Membership restore(Simulation simulation, SimulatedNode node, Path directory, Membership founders) {
+    public Optional<Membership> restore(
+            Simulation simulation, SimulatedNode node, Path directory, Membership founders) {
         StorageFactory factory = node.parts().storage().apply(node.disk());
         SimulatedRuntime runtime = new SimulatedRuntime(simulation, "restore", directory);
         try (StorageBackend storage = factory.create(
@@ -37,10 +39,9 @@ public record Backup(WriteBatch rows, long revision) {
             List.of(rows, position).forEach(ReplicatedState.marked(storage, List.of())::apply);
             Membership recorded = RestoredOrigin.record(storage, founders);
             CompletableFuture<?> flushed = storage.flush().toCompletableFuture();
-            if (!simulation.runUntil(flushed::isDone, Duration.ofSeconds(10))) {
-                throw new IllegalStateException("the restored storage of member " + node.id() + " does not flush");
-            }
-            return recorded;
+            return simulation.runUntil(flushed::isDone, Duration.ofSeconds(10))
+                    ? Optional.of(recorded)
+                    : Optional.empty();
         }
     }
 }

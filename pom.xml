@@ -101,17 +101,17 @@
     <!-- JVMs that share the test classes of a module: two where they compute for long, and none looks at what others leave on the machine -->
     <kvorum.test.forks>1</kvorum.test.forks>
 
-    <!-- Omits the lines and stack traces of single test classes; totals and failure messages remain. Off in the full tier and for named tests -->
+    <!-- Omits the lines and stack traces of single test classes; totals and failure messages remain. Off with -Pfull and for named tests -->
     <kvorum.test.quiet>true</kvorum.test.quiet>
 
-    <!-- The test tiers (CONTRIBUTING.md), as JUnit tag expressions for *Test and *IT. The profiles below change them -->
+    <!-- The quick tier (CONTRIBUTING.md), as JUnit tag expressions for *Test and *IT. The profiles below change them -->
     <kvorum.tags.all>any() | none()</kvorum.tags.all>
     <kvorum.tags.unit>!slow &amp; !deep</kvorum.tags.unit>
     <kvorum.tags.integration>(smoke | ${kvorum.tags.failures} | ${kvorum.tags.packages}) &amp; !variant</kvorum.tags.integration>
     <kvorum.tags.failures>smoke</kvorum.tags.failures>
     <kvorum.tags.packages>smoke</kvorum.tags.packages>
 
-    <!-- The phase of the check for duplicate classes. The full tier sets it to verify: at validate, other modules have no jars yet -->
+    <!-- The phase of the check for duplicate classes. The profile full sets it to verify: at validate, other modules have no jars yet -->
     <kvorum.duplicates.phase>none</kvorum.duplicates.phase>
 
     <!-- Modules are built in parallel; the end-to-end tests use the ports below these -->
@@ -1076,7 +1076,7 @@
                 </rules>
               </configuration>
             </execution>
-            <!-- Opens every jar of the class path, which takes seconds per module, so only the full tier and .ci/run do it -->
+            <!-- Opens every jar of the class path, which takes seconds per module, so only -Pfull and .ci/run do it -->
             <execution>
               <id>duplicate-classes</id>
               <phase>${kvorum.duplicates.phase}</phase>

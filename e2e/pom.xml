@@ -22,7 +22,7 @@
     <kvorum.e2e.tmpdir>${java.io.tmpdir}</kvorum.e2e.tmpdir>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Most tests here wait for servers more than they compute: two classes at a time, and three in the full tier -->
+    <!-- Most tests here wait for servers more than they compute: two classes at a time, and three with -Pfull -->
     <kvorum.e2e.forks>2</kvorum.e2e.forks>
   </properties>
 

@@ -39,7 +39,9 @@ class Build:
 
     def configuration(self, test):
         """The configuration of the class's plug-in. A module that does not declare Failsafe has it only in pluginManagement."""
-        return self.builds[test.module].find(f".//{{*}}plugin[{{*}}artifactId='maven-{test.plugin}-plugin']/{{*}}configuration")
+        path = f"{{*}}plugins/{{*}}plugin[{{*}}artifactId='maven-{test.plugin}-plugin']/{{*}}configuration"
+        declared = self.builds[test.module].find(path)
+        return self.builds[test.module].find("{*}pluginManagement/" + path) if declared is None else declared
 
     def entries(self, test, element):
         return {entry.tag.partition("}")[2]: entry.text or "" for entry in self.configuration(test).iterfind(f"{{*}}{element}/*")}

@@ -17,20 +17,22 @@ jobs:
     timeout-minutes: 5
     outputs:
       parts: ${{ steps.plan.outputs.parts }}
+      tier: ${{ steps.plan.outputs.tier }}
       seed: ${{ steps.plan.outputs.seed }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: List the groups, and choose a new seed at night or on request
+      - name: Choose the tier, and list its suites
         id: plan
         shell: bash
         run: |
-          parts=$(.ci/suites groups | jq -Rnc '["common", inputs]')
-          echo "parts=$parts" >> "$GITHUB_OUTPUT"
           case $GITHUB_EVENT_NAME in
-            schedule | workflow_dispatch) echo "seed=$((RANDOM << 15 | RANDOM | 1))" >> "$GITHUB_OUTPUT" ;;
+            schedule | workflow_dispatch) tier=deep seed=$((RANDOM << 15 | RANDOM | 1)) ;;
+            *) tier=gate seed= ;;
           esac
+          parts=$(.ci/suites names $tier | jq -Rc '["common"] + split(" ")')
+          printf '%s\n' "tier=$tier" "seed=$seed" "parts=$parts" >> "$GITHUB_OUTPUT"
 
   linux:
     needs: plan
@@ -39,7 +41,7 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.plan.outputs.parts) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: ${{ needs.plan.outputs.tier == 'deep' && 180 || 60 }}
     # .ci/run installs Debian's packages, and its tests mount file systems and create network namespaces as root.
     container:
       image: debian:12
@@ -67,10 +69,10 @@ jobs:
         with:
           go-version-file: .ci/references/go.mod
           cache-dependency-path: .ci/references/go.sum
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           # An exclusion works only at the depth of the other pattern.
           path: |
@@ -78,15 +80,19 @@ jobs:
             !/root/.m2/repository/io/kvorum
           key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-${{ matrix.part }}-
-      - name: Run the common steps or a group of suites
+      - name: Run the common steps or a suite
         env:
           PART: ${{ matrix.part }}
+          TIER: ${{ needs.plan.outputs.tier }}
           KVORUM_SEED: ${{ needs.plan.outputs.seed }}
         # The runner changes HOME, but Maven keeps its repository in the user's real home directory.
         run: |
           export HOME=/root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          .ci/run "$PART"
+          .ci/run "$TIER" "$PART"
+      - name: Show the class times
+        if: ${{ !cancelled() }}
+        run: cat target/ci/times.tsv || true
 
   quick-tier:
     strategy:
@@ -121,7 +127,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Check the libraries for known vulnerabilities

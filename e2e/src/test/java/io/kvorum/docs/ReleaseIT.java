@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,6 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReleaseIT {
     private static final String VERSION = "9.8.7";
     private static final int BUILD_SECONDS = 1_800;
+
+    /** Without its indexes, Javadoc still reads and documents every module, but writes far fewer pages. */
+    private static final String MAVEN_OPTIONS =
+            Boolean.parseBoolean(System.getProperty("kvorum.release.javadocIndexes", "true"))
+                    ? ""
+                    : " -Duse=false -Dnoindex=true -Dnotree=true";
 
     @TempDir
     static Path directory;
@@ -40,7 +47,7 @@ final class ReleaseIT {
                     git --git-dir=clone/.git --work-tree="$TREE" add --all
                     git -C clone -c user.name=test -c user.email=test@example.com -c commit.gpgSign=false commit --quiet --message=tree
                     git -C clone reset --quiet --hard
-                    clone/.ci/release\s""" + VERSION);
+                    clone/.ci/release\s""" + VERSION + MAVEN_OPTIONS);
         release = directory.resolve("clone/target/release/" + VERSION);
         build = new SeparateBuild(directory, release.resolve("maven"));
     }
@@ -86,6 +93,7 @@ final class ReleaseIT {
         assertThat(directory.resolve("put.txt")).content().contains("\"revision\":\"2\"");
     }
 
+    @Tag("deep")
     @Test
     void aGeneratedPluginPassesItsTests() throws Exception {
         String plugin =

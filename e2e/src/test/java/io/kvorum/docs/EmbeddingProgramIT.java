@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ final class EmbeddingProgramIT {
         assertThat(librariesOfTheProgram()).anyMatch(jar -> jar.startsWith("logback-classic"));
     }
 
+    @Tag("deep")
     @Test
     void theIsolatedMemberNeedsNoAdviceAndBringsNoLibrary() throws Exception {
         fillIn("dependency", Page.of("docs/embedding.md").blocks("xml").get(0).code());

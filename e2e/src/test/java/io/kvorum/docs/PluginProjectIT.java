@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -122,6 +123,7 @@ final class PluginProjectIT {
                 .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.mine.MyFuzzTest");
     }
 
+    @Tag("deep")
     @Test
     @EnabledOnOs(OS.LINUX)
     void withThatDecisionMadeItIsTestedSimulatedPackagedAndCompared() throws Exception {
@@ -176,6 +178,7 @@ final class PluginProjectIT {
                 .containsPattern("the acknowledged \\w+ of key key-\\d+ at revision \\d+ is lost");
     }
 
+    @Tag("deep")
     @Test
     @EnabledOnOs(OS.LINUX)
     void aConsensusThatCommitsAloneFailsWithADiagram() throws Exception {

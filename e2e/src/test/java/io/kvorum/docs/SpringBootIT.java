@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
@@ -14,6 +15,7 @@ import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -116,19 +118,22 @@ final class SpringBootIT {
         return name.group(1);
     }
 
-    /** One test for both: most of its time is that of the first build, which fetches plug-ins. */
+    /** One test for all versions, because only the first build fetches plug-ins. The short form takes only the newest. */
     @Test
-    void thePageWorksWithBothLines() throws Exception {
+    void thePageWorksWithEachLine() throws Exception {
         assumeFetched("spring-boot-starter-test");
         SeparateBuild build = new SeparateBuild(directory);
         Predicate<String> sections = section -> !section.equals(EMBEDDED);
         Path project = project(build, PROJECT, CLIENT + dependencies(sections), sections);
-        for (String version : Files.readAllLines(VERSIONS)) {
+        List<String> versions = Files.readAllLines(VERSIONS);
+        int count = Integer.getInteger("kvorum.springBoot.versions", versions.size());
+        for (String version : versions.subList(versions.size() - count, versions.size())) {
             String output = build.run(project, "test", "-Dboot.version=" + version);
             assertThat(output).contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0");
         }
     }
 
+    @Tag("deep")
     @Test
     void theEmbeddedMemberWorksInAnExecutableJarWithConflictingLibraries() throws Exception {
         assumeFetched("spring-boot-maven-plugin");

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -84,6 +85,7 @@ final class TwoPluginsProjectIT {
                 .exists();
     }
 
+    @Tag("deep")
     @Test
     void theQueueAndTheTickerServeInOneServerWithUsers() throws Exception {
         adoptExample("queue", "Queue");
@@ -145,6 +147,7 @@ final class TwoPluginsProjectIT {
                         "cp %s/%sContractTest.java src/test/%s".formatted(example, prefix, folder)));
     }
 
+    @Tag("deep")
     @Test
     void twoClassesWithOneNameFailTheBuild() throws Exception {
         Path copy = copyOfMine("same-classes");
@@ -155,6 +158,7 @@ final class TwoPluginsProjectIT {
                 .contains("Two jars have a class with the same name", "com/example/mine/MinePlugin.class");
     }
 
+    @Tag("deep")
     @Test
     void twoServicesWithOneNameFailTheBuild() throws Exception {
         Path copy = directory.resolve("same-name");
@@ -169,6 +173,7 @@ final class TwoPluginsProjectIT {
                 .contains("the service \"mine\" is provided by two plug-ins", "same-name-1.0-SNAPSHOT.jar");
     }
 
+    @Tag("deep")
     @Test
     void twoJarsWithOneNameFailTheBuild() throws Exception {
         Path copy = directory.resolve("same-jar");
@@ -180,6 +185,7 @@ final class TwoPluginsProjectIT {
                 .contains("Two dependencies are named mine-1.0-SNAPSHOT.jar");
     }
 
+    @Tag("deep")
     @Test
     void kvorumTestNamesTheDependencyThatMakesItFindThePlugin() throws Exception {
         Path project = copyOfMine("tested");

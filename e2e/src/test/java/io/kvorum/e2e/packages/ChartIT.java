@@ -6,6 +6,7 @@ import io.kvorum.testing.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ final class ChartIT {
         }
     }
 
+    @Tag("deep")
     @Test
     void aClusterIsInstalledFromTheArchiveOfALostOneAndGrows() throws IOException {
         String archive = "replicas=1,archive.url=file:///archive/a,archive.claimName=backups,archive.keySecret=key";

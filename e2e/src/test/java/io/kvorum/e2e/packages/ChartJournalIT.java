@@ -7,10 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the pods of the chart's Deployment against a PostgreSQL that requires a password. */
 @OnRequest
@@ -20,9 +19,18 @@ final class ChartJournalIT {
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"tls.secret=", "tls.issuer.name=ca,tls.peerIssuer.name=ca"})
-    void newReplicasHaveTheDataOfDeletedOnes(String tls) throws IOException {
+    @Test
+    void newReplicasHaveTheDataOfDeletedOnesWithTls() throws IOException {
+        assertNewReplicasHaveTheData("tls.issuer.name=ca,tls.peerIssuer.name=ca");
+    }
+
+    @Tag("deep")
+    @Test
+    void newReplicasHaveTheDataOfDeletedOnesWithoutTls() throws IOException {
+        assertNewReplicasHaveTheData("tls.secret=");
+    }
+
+    private void assertNewReplicasHaveTheData(String tls) throws IOException {
         try (ChartRelease release = new ChartRelease(directory);
                 RealPostgres postgres =
                         RealPostgres.startInNamespace(release.network.bridge().enter(), PASSWORD)) {

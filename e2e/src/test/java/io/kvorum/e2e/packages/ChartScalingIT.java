@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ final class ChartScalingIT {
         }
     }
 
+    @Tag("deep")
     @Test
     void withTlsAndAuthenticationAClusterShrinksToOneMemberAndToNone() throws IOException {
         try (ChartRelease release = new ChartRelease(directory)) {

@@ -12,9 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The container images, which profile {@code image} makes. */
@@ -46,10 +47,19 @@ final class ImageIT {
         assertThat(files.resolve("app")).doesNotExist();
     }
 
-    /** The second user is one that OpenShift could assign. */
-    @ParameterizedTest
-    @CsvSource({"10001, 10001", "1000680000, 0"})
-    void itServesOnAFileSystemThatCannotBeWritten(String user, String group) throws IOException {
+    /** The user is one that OpenShift could assign. */
+    @Test
+    void itServesOnAFileSystemThatCannotBeWritten() throws IOException {
+        assertServesReadOnly("1000680000", "0");
+    }
+
+    @Tag("deep")
+    @Test
+    void itAlsoServesThereAsItsOwnUser() throws IOException {
+        assertServesReadOnly("10001", "10001");
+    }
+
+    private void assertServesReadOnly(String user, String group) throws IOException {
         Path bubblewrap = Programs.require("bwrap");
         Tree image = unpack(Packages.file("kvorum-image-*-amd64.tar"));
         List<String> command = new ArrayList<>(List.of(bubblewrap.toString(), "--ro-bind", "files", "/"));

@@ -32,8 +32,12 @@ final class EarlierProgramsIT {
         return Release.oldestAndNewest(Release.all());
     }
 
-    static Stream<Release> inBetween() {
-        return releases().filter(release -> !oldestAndNewest().contains(release));
+    static Stream<Release> oldest() {
+        return releases().limit(1);
+    }
+
+    static Stream<Release> later() {
+        return releases().skip(1);
     }
 
     /** With SPI 1.7, the Redis example replaced the transports {@code line} and {@code words}. */
@@ -90,7 +94,7 @@ final class EarlierProgramsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @MethodSource("oldest")
     void testsThatExtendTheContractKit(Release release) throws IOException {
         List<String> tests = Stream.of("SingleFile", "WholeFile", "AtOnce", "SameProcess")
                 .map(part -> "io.kvorum.docs.examples." + part + "ContractTest")
@@ -102,7 +106,7 @@ final class EarlierProgramsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @MethodSource("oldest")
     void aRunOfTheSimulation(Release release) throws IOException {
         assertThat(run(release, SimulatedProgram.class, "violations ", directory.toString()))
                 .containsExactly("violations [], wrote true");
@@ -110,8 +114,8 @@ final class EarlierProgramsIT {
 
     @Tag("deep")
     @ParameterizedTest
-    @MethodSource("inBetween")
-    void theProgramsOfTheReleasesInBetween(Release release) throws IOException {
+    @MethodSource("later")
+    void theProgramsOfLaterReleases(Release release) throws IOException {
         aServerWithPluginsAmongItsLibraries(release);
         testsThatExtendTheContractKit(release);
         aRunOfTheSimulation(release);

@@ -36,9 +36,6 @@ final class EarlierProjectsIT {
             "wal");
     private static final List<String> SIMULATED_POINTS = List.of("consensus", "storage", "wal");
 
-    /** Each project takes two runs of Maven, so the gate builds only these kinds. */
-    private static final List<String> GATE_POINTS = List.of("consensus", "storage", "service");
-
     private static SeparateBuild build;
 
     @TempDir
@@ -59,8 +56,11 @@ final class EarlierProjectsIT {
         return projects(List.of("service"), Release::oldestAndNewest);
     }
 
+    /** Each project takes two runs of Maven, so the gate builds only the oldest consensus and the newest storage. */
     static Stream<Project> gateProjects() {
-        return projects(GATE_POINTS, Release::oldestAndNewest);
+        return Stream.concat(
+                projects(List.of("consensus"), releases -> List.of(releases.get(0))),
+                projects(List.of("storage"), releases -> List.of(releases.get(releases.size() - 1))));
     }
 
     static Stream<Project> otherProjects() {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -109,7 +110,7 @@ public class DiskTroubleIT {
     }
 
     @ParameterizedTest(name = "{0} disk, leader: {1}")
-    @CsvSource({"log, true, 0", "log, false, 0", "storage, true, 0", "storage, false, 600"})
+    @CsvSource({"log, false, 0", "storage, true, 0"})
     void aDiskIsFull(String which, boolean leads, int furtherPuts) {
         SmallDisk disk = prepare(which, leads);
         try {
@@ -125,6 +126,13 @@ public class DiskTroubleIT {
             disk.makeRoom();
         }
         awaitRecovery();
+    }
+
+    @Tag("deep")
+    @ParameterizedTest(name = "{0} disk, leader: {1}")
+    @CsvSource({"log, true, 0", "storage, false, 600"})
+    void aDiskIsFullInTheOtherRole(String which, boolean leads, int furtherPuts) {
+        aDiskIsFull(which, leads, furtherPuts);
     }
 
     /** The stalled member's log is up to date, and after a restart of the healthy one, it has also been connected longest. */

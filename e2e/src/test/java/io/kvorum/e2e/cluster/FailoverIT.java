@@ -20,11 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients that do not retry write and read through the followers while leaders are killed and frozen. */
 final class FailoverIT {
     private static final int CLIENTS = 8;
+    private static final int ROUNDS = Integer.getInteger("kvorum.failover.rounds", 2);
 
     @Test
     void noRequestFailsOrIsRepeated(@TempDir Path directory) throws Exception {
         try (TestCluster cluster = Clusters.start(directory, 3, "--election-timeout=2000")) {
-            for (int round = 0; round < 2; round++) {
+            for (int round = 0; round < ROUNDS; round++) {
                 failUnderLoad(cluster, "kill-" + round, TestMember::kill).start();
                 failUnderLoad(cluster, "freeze-" + round, TestMember::pause).resume();
             }

@@ -34,7 +34,9 @@ final class KillIT {
 
     @Test
     void wal2_eachLogGoesOnWithWhatTheOtherOneLeftWhenItWasKilled() throws Exception {
-        run(temporary.resolve("wal"), Integer.getInteger("kvorum.kill.rounds", 5), 2, List.of(LogKind.values()));
+        // It takes three rounds for each log to open what the other one wrote.
+        int rounds = Math.max(3, Integer.getInteger("kvorum.kill.rounds", 5));
+        run(temporary.resolve("wal"), rounds, 2, List.of(LogKind.values()));
     }
 
     @ParameterizedTest

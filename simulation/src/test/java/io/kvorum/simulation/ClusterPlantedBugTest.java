@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClusterPlantedBugTest {
     @ParameterizedTest
     @MethodSource("bugs")
+    @Tag("deep")
     void aPlantedBugIsFound(PlantedBugs.Bug bug) {
         assertThat(seedsNeeded(bug)).as("seeds until it was found").isLessThanOrEqualTo(bug.seeds());
     }

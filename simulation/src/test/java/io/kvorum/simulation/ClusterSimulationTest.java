@@ -80,7 +80,7 @@ class ClusterSimulationTest {
         assertThat(Situation.values()).allMatch(situation -> coverage.of(situation.description()) > 0);
     }
 
-    @Tag("slow")
+    @Tag("deep")
     @ParameterizedTest
     @CsvSource({"1, 20", "2, 15", "4, 10", "5, 30", "7, 5"})
     void otherClusterSizesViolateNoInvariant(int members, long seeds) {
@@ -149,7 +149,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("deep")
     void aFailureIsMadeSmall() {
         SimulationSettings settings = PlantedBugs.bug(
                         "entries are acknowledged before they are durable",

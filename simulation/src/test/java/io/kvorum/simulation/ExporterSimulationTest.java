@@ -74,6 +74,7 @@ class ExporterSimulationTest {
     }
 
     @Test
+    @Tag("deep")
     void anEarlyAcknowledgementIsFound() {
         assertFound("completeness", (runtime, check, faulty) -> new UnreliableExporter(runtime, check, faulty) {
             @Override
@@ -85,6 +86,7 @@ class ExporterSimulationTest {
     }
 
     @Test
+    @Tag("deep")
     void aSkippedEntryIsFound() {
         assertFound("order", (runtime, check, faulty) -> new UnreliableExporter(runtime, check, faulty) {
             @Override

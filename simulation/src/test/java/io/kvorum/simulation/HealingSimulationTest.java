@@ -88,6 +88,7 @@ class HealingSimulationTest {
 
     @ParameterizedTest
     @MethodSource("io.kvorum.simulation.PlantedHealingBugs#all")
+    @Tag("deep")
     void aPlantedBugIsFound(PlantedHealingBugs.Bug bug) {
         boolean found = LongStream.rangeClosed(1, bug.seeds())
                 .anyMatch(seed -> new ClusterRun(seed, quiet(3, bug.parts()))

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation bites: each part that breaks one promise is found within a few seeds. */
-@Tag("slow")
+@Tag("deep")
 class PlantedBugTest {
     private static final int SEEDS_MAX = 10;
     private static final int DURABLE_STEPS_MAX = 400;

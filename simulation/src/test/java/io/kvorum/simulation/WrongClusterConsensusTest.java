@@ -96,6 +96,7 @@ class WrongClusterConsensusTest {
     }
 
     @TestFactory
+    @Tag("deep")
     Stream<DynamicTest> eachFlawIsNoticed() {
         return CASES.stream().map(each -> ContractRun.notices(NoFlaw.class, each.wrong(), each.test()));
     }

@@ -35,9 +35,19 @@ final class RealStorageSimulationTest {
     @TempDir
     Path directory;
 
+    @Test
+    void clustersOnMapDbKeepTheirPromises() {
+        runOnRealFiles(AtCrash.KILLED);
+    }
+
     @ParameterizedTest
-    @EnumSource
-    void clustersOnMapDbKeepTheirPromises(AtCrash atCrash) {
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "KILLED")
+    @Tag("deep")
+    void clustersOnMapDbKeepTheirPromisesAfterOtherCrashes(AtCrash atCrash) {
+        runOnRealFiles(atCrash);
+    }
+
+    private void runOnRealFiles(AtCrash atCrash) {
         SimulationSettings settings = SimulationSettings.of(
                 3,
                 DefaultParts.raft()
@@ -71,6 +81,7 @@ final class RealStorageSimulationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"journal", ".*[.]values", ".*cq4", "seg-.*"})
+    @Tag("deep")
     void aSeedFindsAMissingSync(String name) {
         UnaryOperator<Volume> unsynced = volume -> Volumes.withoutSyncs(
                 volume, path -> String.valueOf(path.getFileName()).matches(name));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each bug is found with the default settings and the seeds of a generated project's {@code mvn test}. */
-@Tag("slow")
+@Tag("deep")
 final class PlantedProtocolBugsTest {
     @ParameterizedTest
     @MethodSource({"paxosBugs", "raftBugs"})

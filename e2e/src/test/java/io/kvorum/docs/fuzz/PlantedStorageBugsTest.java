@@ -22,7 +22,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
  * The contract kit finds each {@link PlantedBug}, and blames the right rule. With {@code -Dkvorum.planted.fromStart=true}, each search
  * starts at seed 1, as in a generated project. {@code -Dkvorum.planted.only=REGEX} selects bugs by name.
  */
-@Tag("slow")
+@Tag("deep")
 final class PlantedStorageBugsTest {
     @TempDir
     Path classes;

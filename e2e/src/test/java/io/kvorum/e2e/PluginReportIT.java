@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -34,7 +35,7 @@ final class PluginReportIT {
     }
 
     @Test
-    void theShippedPluginsSurviveAPowerCutDuringEachActivity() throws Exception {
+    void theDefaultPluginsAndRatisSurviveAPowerCutDuringEachActivity() throws Exception {
         BenchmarkTool.assumePowerCuts();
 
         assertThat(report(
@@ -47,6 +48,12 @@ final class PluginReportIT {
                         "default=",
                         "ratis=--consensus=ratis"))
                 .contains("power-cuts: incomplete. Power cuts: 10,", "Too few cuts", "Too few members");
+    }
+
+    @Test
+    @Tag("deep")
+    void aClusterOnRocksDbSurvivesAPowerCutDuringEachActivity() throws Exception {
+        BenchmarkTool.assumePowerCuts();
         assertThat(report(
                         "--checks=power-cuts",
                         "--cuts=5",
@@ -58,6 +65,7 @@ final class PluginReportIT {
     }
 
     @Test
+    @Tag("deep")
     void aStorageThatDoesNotSyncAnInstalledSnapshotFails() throws Exception {
         BenchmarkTool.assumePowerCuts();
         assertThat(reportFaulty("unsynced-install", "--checks=power-cuts", "--cuts=1", "--seed=1"))
@@ -69,6 +77,7 @@ final class PluginReportIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("deep")
     void aNativeCrashIsShownWithTheServersLog() throws Exception {
         assertThat(reportFaulty(
                         "native-crash", "--checks=performance", "--rounds=1", "--seconds=0.1", "--store-keys=300"))
@@ -88,6 +97,7 @@ final class PluginReportIT {
     }
 
     @Test
+    @Tag("deep")
     void theDefaultPluginsSurviveSlowAndFullDisks() throws Exception {
         BenchmarkTool.assumePowerCuts();
         Programs.require("strace");

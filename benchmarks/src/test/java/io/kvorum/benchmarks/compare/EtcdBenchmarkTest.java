@@ -80,7 +80,7 @@ final class EtcdBenchmarkTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("deep")
     void settledClustersAreMeasuredAlsoBehindDelays(@TempDir Path directory) throws Exception {
         String etcd = System.getProperty("kvorum.etcd37", "");
         Path program = Path.of(etcd).resolveSibling("benchmark");

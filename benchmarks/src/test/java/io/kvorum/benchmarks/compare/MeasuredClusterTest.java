@@ -19,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class MeasuredClusterTest {
@@ -31,9 +29,18 @@ final class MeasuredClusterTest {
         return new ServerCommand("fake", 3, FakeMember.command(), directory).start();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theLeaderIsKilledAndComesBack(boolean freeze) throws Exception {
+    @Test
+    void theLeaderIsKilledAndComesBack() throws Exception {
+        failOver(false);
+    }
+
+    @Test
+    @Tag("deep")
+    void theLeaderIsFrozenAndComesBack() throws Exception {
+        failOver(true);
+    }
+
+    private void failOver(boolean freeze) throws Exception {
         try (MeasuredServer server = start()) {
             MeasuredMember leader = server.awaitLeader();
             assertThat(leader).isSameAs(server.members().get(0));

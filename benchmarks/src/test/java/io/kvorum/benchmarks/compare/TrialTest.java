@@ -42,6 +42,7 @@ final class TrialTest {
     }
 
     @Test
+    @Tag("deep")
     void clientsGoOnWhileEveryMemberIsRestarted() throws Exception {
         Comparison comparison = run(new RollingRestart(0.1, 0), 3);
         double restart =
@@ -65,6 +66,7 @@ final class TrialTest {
     }
 
     @Test
+    @Tag("deep")
     void aStoreIsMeasuredAtEachSize() throws Exception {
         Comparison comparison = run(new GrowingStore(List.of(1_000L, 3_000L), 0.1), 1);
         for (String keys : List.of(", 1,000 keys", ", 3,000 keys")) {
@@ -111,6 +113,7 @@ final class TrialTest {
     }
 
     @Test
+    @Tag("deep")
     void theFirstMinutesHaveAFigureForEachOfTheirGoals() throws Exception {
         // The fake member supports neither watches nor TLS.
         List<Scenario> scenarios =

@@ -139,6 +139,7 @@ final class PluginReportTest {
     }
 
     @Test
+    @Tag("deep")
     void aConsensusThatIsCorrectOnlyAloneFailsWithoutATestOfItsOwn() throws IOException {
         assertThat(report("", "mine=--consensus=tuned --consensus-tuned-local-reads=true", "--checks=rules,simulation"))
                 .as("%s", console)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** For each rule of client transports: a part that breaks it fails the rule's test. */
-@Tag("slow")
+@Tag("deep")
 class WrongClientTransportTest {
     abstract static class Wrong extends InProcessContractTest {
         private final ClientFlaw flaw;

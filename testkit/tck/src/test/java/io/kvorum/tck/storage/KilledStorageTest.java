@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** A flaw that shows only when a process is killed: storages with files of their own, a right one and a wrong one. */
-@Tag("slow")
+@Tag("deep")
 class KilledStorageTest {
     abstract static class Storage extends StorageBackendContract {
         private final List<List<Keyspace>> files;

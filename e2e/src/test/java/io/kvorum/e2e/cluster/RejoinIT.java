@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -111,6 +112,7 @@ final class RejoinIT {
     }
 
     @Test
+    @Tag("deep")
     void aReplacementSurvivesKillsOfTheNewMemberAndOfTheLeader() throws IOException {
         TestMember member = cluster.member(1);
         TestMember leader = cluster.member(2);
@@ -131,6 +133,7 @@ final class RejoinIT {
 
     /** The copy is older than the member's ID, so detecting it does not depend on the leader staying in office. */
     @Test
+    @Tag("deep")
     void aCorruptMemberHealsInItsProcessAndSoDoesItsRolledBackDisk() throws IOException {
         TestMember member = cluster.member(1);
         long corrupt = idOf(member);
@@ -156,6 +159,7 @@ final class RejoinIT {
 
     /** A leader that is elected in the meantime cannot detect the rollback, and the member then catches up under its ID. */
     @Test
+    @Tag("deep")
     void aDiskThatLostAcknowledgedEntriesIsReplaced() throws IOException {
         TestMember member = cluster.member(1);
         cluster.transferLeadership(cluster.member(2));

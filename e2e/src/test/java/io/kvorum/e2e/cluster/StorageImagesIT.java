@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ final class StorageImagesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"mapdb", "rocksdb"})
+    @Tag("deep")
     void theLeadersIndexCheckpointIsUsedUnlessItIsDamaged(String storage) throws IOException {
         String[] flags = Stream.concat(Stream.of(flags(storage)), Stream.of("--index-checkpoint-bytes=1000000"))
                 .toArray(String[]::new);

@@ -7,6 +7,7 @@ import io.kvorum.tck.certificate.TestAuthority;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ final class FoundingIT {
     }
 
     @Test
+    @Tag("deep")
     void aWipedFounderWaitsWhileTheOthersRejectItsCertificate(@TempDir Path directory) {
         TestAuthority authority = new TestAuthority("peers");
         try (Machines cluster = new Machines(directory, 3, "https")) {
@@ -72,6 +74,7 @@ final class FoundingIT {
 
     /** Nothing can prevent this founding. The rest of the test follows the advice in the message. */
     @Test
+    @Tag("deep")
     void aFounderThatIsAloneInItsFlagsStopsWhenItsFormerClusterCalls(@TempDir Path directory) {
         try (Machines cluster = new Machines(directory, 3, "http")) {
             Machine founder = cluster.get(0);
@@ -104,6 +107,7 @@ final class FoundingIT {
     }
 
     @Test
+    @Tag("deep")
     void volumesThatAppearLateAreUsedWithoutARestart(@TempDir Path directory) {
         try (Machines cluster = new Machines(directory, 3, "http")) {
             List<String> flags = List.of(cluster.initialCluster(3));

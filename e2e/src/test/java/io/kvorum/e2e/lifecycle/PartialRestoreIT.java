@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ final class PartialRestoreIT {
     Path directory;
 
     @Test
+    @Tag("deep")
     void aMemberRestoredAloneIsRefusedAndBothWaysOutWork() throws IOException {
         try (TestCluster cluster = Clusters.start(directory, 3, Clusters.FAST_ELECTIONS)) {
             TestMember third = cluster.member(3);

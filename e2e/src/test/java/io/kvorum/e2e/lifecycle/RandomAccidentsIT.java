@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,9 +20,18 @@ final class RandomAccidentsIT {
 
     private static final Logger LOG = LoggerFactory.getLogger(RandomAccidentsIT.class);
 
-    @ParameterizedTest(name = "{0} founders")
-    @ValueSource(ints = {1, 3})
-    void everySequenceEndsWithOneCluster(int founders, @TempDir Path directory) {
+    @Test
+    void everySequenceEndsWithOneClusterOfThreeFounders(@TempDir Path directory) {
+        runSequences(3, directory);
+    }
+
+    @Test
+    @Tag("deep")
+    void everySequenceEndsWithOneClusterOfOneFounder(@TempDir Path directory) {
+        runSequences(1, directory);
+    }
+
+    private static void runSequences(int founders, Path directory) {
         Random random = new Random(Long.getLong("kvorum.accidents.seed", 1) + founders);
         try (Machines cluster = new Machines(directory, 3, "http")) {
             List<String> flags = List.of(cluster.initialCluster(founders), cluster.joinAll());

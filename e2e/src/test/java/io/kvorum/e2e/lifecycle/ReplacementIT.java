@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ final class ReplacementIT {
     }
 
     @Test
+    @Tag("deep")
     void aWipedMemberIsReplacedAlthoughItsOnlyContactHasLeft(@TempDir Path directory) {
         try (Machines cluster = new Machines(directory, 4, "http")) {
             Machine founder = cluster.get(0);
@@ -77,6 +79,7 @@ final class ReplacementIT {
     }
 
     @Test
+    @Tag("deep")
     void aMovedMemberIsReplacedAfterAWipe(@TempDir Path directory) {
         try (Machines cluster = new Machines(directory, 3, "http")) {
             List<String> flags = List.of(cluster.initialCluster(3));
@@ -119,6 +122,7 @@ final class ReplacementIT {
     }
 
     @Test
+    @Tag("deep")
     void aReplacementWithoutDiskSpaceSaysHowMuchItNeeds(@TempDir Path directory) throws IOException {
         try (Machines cluster = new Machines(directory, 3, "http")) {
             Machine machine = cluster.get(2);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.MethodName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -80,6 +81,7 @@ final class BootstrapIT {
     }
 
     @Test
+    @Tag("deep")
     void c64_aStrangerIsToldWhatDoesNotFit() {
         TestMember stranger = cluster.newMember("stranger");
         try {
@@ -98,6 +100,7 @@ final class BootstrapIT {
 
     /** The newcomer names members of another cluster as founders of its own: both sides refuse, neither ends. */
     @Test
+    @Tag("deep")
     void c65_s7_membersOfDifferentClustersDoNotTalk() {
         TestMember stranger = cluster.newMember("stranger", "--initial-cluster-token=other");
         try {
@@ -128,6 +131,7 @@ final class BootstrapIT {
 
     /** Its log may hold a vote by then, or nothing at all: it joins again as the same member. */
     @Test
+    @Tag("deep")
     void c64_aNewcomerThatIsKilledInItsFirstStartJoinsAgain() {
         TestMember fifth = cluster.newMember("n5");
         add(fifth);
@@ -143,6 +147,7 @@ final class BootstrapIT {
     }
 
     @Test
+    @Tag("deep")
     void c66_aMemberThatWasRemovedWhileItWasDownIsToldSo() {
         TestMember fourth = join("n4b");
         fourth.kill();

@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -99,6 +100,7 @@ final class FullDiskClusterIT {
     }
 
     @Test
+    @Tag("deep")
     void wal8_aFollowersLogIsFull() {
         TestMember full = withSmallLog();
         cluster.transferLeadership(cluster.member(3));
@@ -126,6 +128,7 @@ final class FullDiskClusterIT {
 
     /** It would refuse all writes for as long as it leads, though the others have room: so it hands over. */
     @Test
+    @Tag("deep")
     void wal8_theLeadersLogIsFull() {
         TestMember full = withSmallLog();
         cluster.transferLeadership(full);

@@ -19,6 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +40,31 @@ final class NewAddressesIT {
     }
 
     @Test
+    void theWarningLeadsToAWorkingClusterWithTheOldAddresses() throws IOException {
+        moveWithTheOldAddresses();
+
+        for (Member member : members) {
+            assertThat(ctl(member, "get first --print-value-only")).isEqualToIgnoringNewLines("1");
+        }
+    }
+
+    @Test
+    @Tag("deep")
     void theWarningLeadsToAWorkingClusterWithAndWithoutTheOldAddresses() throws IOException {
+        moveWithTheOldAddresses();
+
+        // The first member misses a write, so the choice of the survivor matters.
+        members.get(0).process.stop();
+        ctl(members.get(1), "put second 2");
+        moveAll();
+        rebuildFromTheLongestLog();
+        for (Member member : members) {
+            assertThat(ctl(member, "get first z --print-value-only")).isEqualToIgnoringNewLines("12");
+            assertThat(ctl(member, "member list")).contains(member.peerUrl).doesNotContain("true");
+        }
+    }
+
+    private void moveWithTheOldAddresses() throws IOException {
         PackagedServer.require();
         for (String name : List.of("n1", "n2", "n3")) {
             members.add(new Member(name));
@@ -60,16 +85,6 @@ final class NewAddressesIT {
             member.start();
             member.process.awaitServing();
             assertThat(member.process.log()).doesNotContain(WARNING);
-        }
-
-        // The first member misses a write, so the choice of the survivor matters.
-        members.get(0).process.stop();
-        ctl(members.get(1), "put second 2");
-        moveAll();
-        rebuildFromTheLongestLog();
-        for (Member member : members) {
-            assertThat(ctl(member, "get first z --print-value-only")).isEqualToIgnoringNewLines("12");
-            assertThat(ctl(member, "member list")).contains(member.peerUrl).doesNotContain("true");
         }
     }
 

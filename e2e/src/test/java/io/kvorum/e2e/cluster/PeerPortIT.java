@@ -22,6 +22,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -117,6 +118,7 @@ final class PeerPortIT {
 
     /** He pushes the member whose name he takes off its connections; but nothing that he says is believed. */
     @Test
+    @Tag("deep")
     void whoTakesTheNameOfAMemberEndsNobody() {
         for (int round = 0; round < ROUNDS; round++) {
             TestMember target = cluster.member(1 + round % 3);
@@ -138,6 +140,7 @@ final class PeerPortIT {
     }
 
     @Test
+    @Tag("deep")
     void noiseAndHalfASentenceAreNothing() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             URI url = URI.create(cluster.member(1 + round % 3).peerUrl());

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster whose members talk in plain text moves to TLS, and later to certificates of another authority, one member at a time,
  * while clients write, read and watch. docs/security.md tells the same steps.
  */
+@Tag("deep")
 final class TlsMigrationIT {
     private static final String HOST = "127.0.0.1";
 

@@ -18,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -91,6 +92,7 @@ final class TroublesIT {
     }
 
     @Test
+    @Tag("deep")
     void aLeaderWhoseDiskStallsStepsDown() throws IOException {
         TestMember leader = cluster.leader();
         LogMark log = new LogMark(leader);
@@ -138,6 +140,7 @@ final class TroublesIT {
     }
 
     @Test
+    @Tag("deep")
     void aMemberThatIsSilentIsToldByItsLeader() {
         TestMember leader = cluster.leader();
         TestMember silent = cluster.follower();

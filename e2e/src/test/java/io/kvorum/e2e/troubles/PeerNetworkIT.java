@@ -8,6 +8,7 @@ import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ final class PeerNetworkIT {
     }
 
     @Test
+    @Tag("deep")
     void aFollowerStartsServingWithRoundTripsOf300Milliseconds(@TempDir Path directory) {
         try (TestCluster cluster =
                 Clusters.start(directory, 3, "--heartbeat-interval=300", "--election-timeout=3000")) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ final class AgeingIT {
                         EtcdRpcs.ALL.stream().map(rpc -> rpc.method().getName()).toList());
     }
 
+    @Tag("deep")
     @Test
     void nothingGrows() {
         try (TestCluster started = start()) {

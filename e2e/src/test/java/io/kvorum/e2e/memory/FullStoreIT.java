@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.e2e.GrpcClient;
 import io.kvorum.server.process.ServerProcess;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -30,6 +31,7 @@ final class FullStoreIT {
         fillAndEmpty(System.getProperty("kvorum.full.storage"), new ManyKeys("k/"));
     }
 
+    @Tag("deep")
     @Test
     void shortKeysInMemory() {
         fillAndEmpty("memory", new ManyKeys("k/"));

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,6 +125,7 @@ final class LargeRevisionsIT {
         });
     }
 
+    @Tag("deep")
     @Test
     void parallelDeletionsAreReplayedAfterAKill() {
         run(128, (server, client) -> {
@@ -136,6 +138,7 @@ final class LargeRevisionsIT {
         run(128, (server, client) -> assertThat(count(client)).isZero());
     }
 
+    @Tag("deep")
     @Test
     void smallDeletionsKeepTheStateWithinItsLimit() {
         run(128, (server, client) -> {
@@ -148,6 +151,7 @@ final class LargeRevisionsIT {
         });
     }
 
+    @Tag("deep")
     @Test
     void threeMembersDeleteTwoMillionKeysUnderAWatcher() {
         int keys = 2_000_000;

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +30,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Parallel large requests and kills never exhaust a small heap, although the state keeps reaching its memory limit. {@code
- * kvorum.large.kills} sets the length: a kill follows every 40 s on average.
+ * kvorum.large.kills} sets the length: a kill follows every 40 s on average, or twice {@code kvorum.large.seconds}.
  */
 @Timeout(7_200)
 final class RandomLargeRequestsIT {
     private static final long SEED = Long.getLong("kvorum.large.seed", 1);
     private static final int KILLS = Integer.getInteger("kvorum.large.kills", 1);
+    private static final int LOAD_SECONDS_MIN = Integer.getInteger("kvorum.large.seconds", 20);
     private static final int CLIENTS = 4;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String[] OUT_OF_MEMORY = {"OutOfMemoryError", "OutOfDirectMemoryError"};
@@ -46,7 +48,7 @@ final class RandomLargeRequestsIT {
     private Path directory;
 
     @ParameterizedTest(name = "{0} with {1} MiB")
-    @CsvSource({"mapdb, 128", "rocksdb, 256"})
+    @CsvSource("mapdb, 128")
     void theMemberServesAndRestarts(String storage, int heapMebibytes) {
         for (int start = 0; start <= KILLS; start++) {
             try (ServerProcess server = ServerProcess.in(directory, SmallHeaps.flags(storage))
@@ -69,6 +71,14 @@ final class RandomLargeRequestsIT {
         assertThat(outcomes).containsKeys("put: OK", "delete: OK");
     }
 
+    @Tag("deep")
+    @ParameterizedTest(name = "{0} with {1} MiB")
+    @CsvSource("rocksdb, 256")
+    void theMemberServesAndRestartsWithRocksDb(String storage, int heapMebibytes) {
+        theMemberServesAndRestarts(storage, heapMebibytes);
+    }
+
+    @Tag("deep")
     @Test
     void aMemberOfTheLastReleaseRestrictsNothing() throws IOException {
         Map<String, String> environment = Map.of(
@@ -126,7 +136,7 @@ final class RandomLargeRequestsIT {
                         () -> requests.sendWhile(running::get, outcome -> outcomes.merge(outcome, 1, Integer::sum)),
                         task -> new Thread(task).start()))
                 .toList();
-        Await.holdsWithin(Duration.ofSeconds(20 + random.nextInt(41)), () -> !alive.getAsBoolean());
+        Await.holdsWithin(Duration.ofSeconds(LOAD_SECONDS_MIN + random.nextInt(2 * LOAD_SECONDS_MIN + 1)), () -> !alive.getAsBoolean());
         // A full store refuses most puts, until a deletion and a compaction have happened to make room.
         Await.holdsWithin(
                 TIMEOUT,

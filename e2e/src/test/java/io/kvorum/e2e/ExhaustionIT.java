@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,7 @@ final class ExhaustionIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"mapdb", "rocksdb"})
+    @ValueSource(strings = "mapdb")
     void leakedConnectionsLeaveFilesForTheStorage(String storage) throws IOException {
         List<SocketChannel> leaked = new ArrayList<>();
         try (ServerProcess server = start(storage).openFilesMax(512).start();
@@ -75,6 +76,13 @@ final class ExhaustionIT {
                 connection.close();
             }
         }
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = "rocksdb")
+    void leakedConnectionsLeaveFilesForTheStorageWithRocksDb(String storage) throws IOException {
+        leakedConnectionsLeaveFilesForTheStorage(storage);
     }
 
     /** MapDB only: RocksDB starts compactions of its own, which can use up the remaining space. */
@@ -118,6 +126,7 @@ final class ExhaustionIT {
         }
     }
 
+    @Tag("deep")
     @Test
     void rocksDbRejectsADefragmentationThatCannotFit() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
@@ -180,6 +189,7 @@ final class ExhaustionIT {
         }
     }
 
+    @Tag("deep")
     @Test
     void rocksDbRepeatsACompactionThatFoundNoSpace() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
@@ -221,7 +231,7 @@ final class ExhaustionIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mapdb", "rocksdb"})
+    @ValueSource(strings = "mapdb")
     void aCommitWaitsForSpaceWhileReadsContinue(String storage) {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
                 ServerProcess server = start(
@@ -246,6 +256,13 @@ final class ExhaustionIT {
                 assertThat(count(again)).isEqualTo(2_500);
             }
         }
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = "rocksdb")
+    void aCommitWaitsForSpaceWhileReadsContinueWithRocksDb(String storage) {
+        aCommitWaitsForSpaceWhileReadsContinue(storage);
     }
 
     /** Unlike MapDB and RocksDB, the SQLite example has no write buffer, so its first batch on a full disk waits. */

@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.testing.Await;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ final class FullDiskIT {
     }
 
     /** They want new space for what is written over, so that a segment with room may have none. */
+    @Tag("deep")
     @ParameterizedTest
     @ValueSource(strings = {"btrfs", "xfs"})
     void soDoesOneThatDoesNotWriteInPlace(String kind) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,15 +23,22 @@ final class FullDiskWhileMappedIT {
     Path directory;
 
     @ParameterizedTest(name = "{0}, reflink copy: {1}")
-    @CsvSource({"xfs, false", "xfs, true"})
+    @CsvSource("xfs, true")
     void theMemberServesReadsAndRecovers(String fileSystem, boolean reflink) throws IOException {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), FullDiskIT.DISK_MEBIBYTES, fileSystem)) {
             fillWhileMapped(disk, disk.root(), reflink);
         }
     }
 
+    @Tag("deep")
+    @ParameterizedTest(name = "{0}, reflink copy: {1}")
+    @CsvSource("xfs, false")
+    void soItDoesWithoutACopy(String fileSystem, boolean reflink) throws IOException {
+        theMemberServesReadsAndRecovers(fileSystem, reflink);
+    }
+
     @ParameterizedTest(name = "on {0}, reflink copy: {1}")
-    @CsvSource({"ext4, false", "xfs, true"})
+    @CsvSource("ext4, false")
     void soItDoesInAnOverlay(String fileSystem, boolean reflink) throws IOException {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), FullDiskIT.DISK_MEBIBYTES, fileSystem)) {
             Path overlay = Files.createDirectory(directory.resolve("overlay"));
@@ -47,6 +55,13 @@ final class FullDiskWhileMappedIT {
                 assertThat(succeeds("umount", overlay.toString())).isTrue();
             }
         }
+    }
+
+    @Tag("deep")
+    @ParameterizedTest(name = "on {0}, reflink copy: {1}")
+    @CsvSource("xfs, true")
+    void soItDoesInAnOverlayOnXfs(String fileSystem, boolean reflink) throws IOException {
+        soItDoesInAnOverlay(fileSystem, reflink);
     }
 
     private void fillWhileMapped(SmallDisk disk, Path root, boolean reflink) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ final class IndexCheckpointIT {
     @TempDir
     Path directory;
 
+    @Tag("deep")
     @Test
     void aKilledMemberHasItsKeysHistoryAndLeases() {
         try (ServerProcess server = ServerProcess.in(directory, OFTEN).start()) {

@@ -52,6 +52,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -68,7 +69,7 @@ final class EtcdLogReplayIT {
     private Path directory;
 
     @ParameterizedTest
-    @EnumSource(EtcdRelease.class)
+    @EnumSource(names = "ETCD_3_7")
     void requestsThatAreOnlyInTheLogHaveTheEffectTheyHadInEtcd(EtcdRelease release) throws IOException {
         Path database = directory.resolve("data/member/snap/db");
         Path before = directory.resolve("before.db");
@@ -104,6 +105,13 @@ final class EtcdLogReplayIT {
         try (ServerProcess server = ServerProcess.in(migrated).start()) {
             assertThat(state(server.endpoint())).containsAllEntriesOf(expected).hasSameSizeAs(expected);
         }
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @EnumSource(names = "DEBIAN")
+    void theLogOfTheOldestReleaseIsReplayedToo(EtcdRelease release) throws IOException {
+        requestsThatAreOnlyInTheLogHaveTheEffectTheyHadInEtcd(release);
     }
 
     private static void changeKeysAndLeases(EtcdClient client) {

@@ -56,6 +56,7 @@ final class AgingTest {
         }
     }
 
+    @Tag("deep")
     @Test
     void aStoreThatAgedUnderMapDbsAllocatorRecovers(@TempDir Path directory) throws IOException {
         new SimulatedStore(files, directory).close();

@@ -56,6 +56,7 @@ final class PowerLossTest {
                 .isGreaterThan(Integer.getInteger("kvorum.pageloss.images", 100));
     }
 
+    @Tag("deep")
     @Test
     void withoutSyncsTheSameCrashesAreNoticed() {
         PowerFailures.Workload idle = (runtime, volume) -> () -> {};
@@ -70,6 +71,7 @@ final class PowerLossTest {
         PowerFailures.check(seed -> idle);
     }
 
+    @Tag("deep")
     @ParameterizedTest
     @ValueSource(
             strings = {"journal", "data", "checksums", ".*[.]values", "values-.*", "gen-.*", "CURRENT.next", "simulated"

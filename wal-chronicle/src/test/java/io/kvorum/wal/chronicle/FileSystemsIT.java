@@ -12,6 +12,7 @@ import io.kvorum.wal.chronicle.file.SegmentLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,23 +30,27 @@ final class FileSystemsIT {
     private Path temporary;
 
     @ParameterizedTest
-    @CsvSource({
-        "ext4,'',CHRONICLE",
-        "ext4,'',FILE",
-        "xfs,'',CHRONICLE",
-        "xfs,'',FILE",
-        "overlay-on-ext4,'',CHRONICLE",
-        "overlay-on-xfs,'',CHRONICLE",
-        "overlay-on-btrfs,'',CHRONICLE",
-        "btrfs,'',CHRONICLE",
-        "btrfs,',compress-force=zstd',CHRONICLE",
-        "btrfs,',datacow,autodefrag',FILE"
-    })
+    @CsvSource({"ext4,'',CHRONICLE", "ext4,'',FILE", "xfs,'',CHRONICLE", "btrfs,'',CHRONICLE"})
     void wal8_aFullDiskStopsAppendsOnlyAndHealsWhenSpaceReturns(String fileSystem, String options, LogKind kind)
             throws Exception {
         try (LoopDisk disk = LoopDisk.mount(temporary, fileSystem, options)) {
             fillUseAndHeal(disk, disk.root().resolve("wal"), kind, () -> true);
         }
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @CsvSource({
+        "xfs,'',FILE",
+        "overlay-on-ext4,'',CHRONICLE",
+        "overlay-on-xfs,'',CHRONICLE",
+        "overlay-on-btrfs,'',CHRONICLE",
+        "btrfs,',compress-force=zstd',CHRONICLE",
+        "btrfs,',datacow,autodefrag',FILE"
+    })
+    void wal8_aFullDiskHealsInOverlaysAndWithOtherOptions(String fileSystem, String options, LogKind kind)
+            throws Exception {
+        wal8_aFullDiskStopsAppendsOnlyAndHealsWhenSpaceReturns(fileSystem, options, kind);
     }
 
     @ParameterizedTest

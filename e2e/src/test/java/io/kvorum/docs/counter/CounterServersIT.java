@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The example runs in real servers, loaded from a jar. */
 final class CounterServersIT {
     private static final int CLIENTS_PER_MEMBER = 4;
+    private static final int KILLS = Integer.getInteger("kvorum.counter.kills", 2);
 
     private final Queue<Long> values = new ConcurrentLinkedQueue<>();
     private final AtomicInteger failedCalls = new AtomicInteger();
@@ -55,7 +56,7 @@ final class CounterServersIT {
                     clients.execute(() -> incrementUntilStopped(member));
                 }
             }
-            for (int kill = 0; kill < 2; kill++) {
+            for (int kill = 0; kill < KILLS; kill++) {
                 awaitMoreIncrements();
                 TestMember leader = cluster.leader();
                 leader.kill();

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ final class ConsoleIT {
     }
 
     @Test
+    @Tag("deep")
     void aLargeFolderIsReadInPages() {
         for (int part = 0; part < 10; part++) {
             int first = 100 * part;

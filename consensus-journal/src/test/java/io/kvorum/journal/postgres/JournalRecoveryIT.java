@@ -15,6 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ final class JournalRecoveryIT {
     }
 
     @Test
+    @Tag("deep")
     void ofTwoProcessesWithOneMemberIdTheOlderStops() throws IOException, SQLException {
         try (RealPostgres postgres = RealPostgres.start();
                 MemberProcess older = member("older", postgres.url()).launch().awaitServing();

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +120,7 @@ final class ReplicasIT {
     }
 
     @Test
+    @Tag("deep")
     void aStaticClusterNeedsNoQuorumAndNoFounder() {
         MemberProcess founder = process("founder", "memory");
         MemberProcess down = process("down", "memory");

@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members with different logs and storages are one cluster: what they agree on does not depend on where they keep it. */
+@Tag("deep")
 final class MixedPartsIT {
     @TempDir
     Path directory;

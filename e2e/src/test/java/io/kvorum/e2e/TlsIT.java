@@ -206,6 +206,7 @@ public class TlsIT {
     }
 
     @Test
+    @Tag("deep")
     void v181_theV2ApiBelievesACertificateIfNobodyLogsIn() {
         String users = "https://127.0.0.1:" + port + "/v2/auth/users";
         curl("--request", "PUT", "--data", "{\"user\":\"root\",\"password\":\"secret\"}", users + "/root");
@@ -243,6 +244,7 @@ public class TlsIT {
     }
 
     @Test
+    @Tag("deep")
     void c72_theDiscoveryServiceIsReachedByTls() throws IOException {
         assertThat(etcdctl("alice", "put", "/_etcd/registry/mine/_config/size", "1"))
                 .isEqualTo(new Ended(0, "OK\n"));

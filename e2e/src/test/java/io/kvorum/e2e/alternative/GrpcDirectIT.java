@@ -22,6 +22,7 @@ final class GrpcDirectIT {
     final class Jetcd extends JetcdIT {}
 
     @Nested
+    @Tag("deep")
     final class GoClient extends GoClientIT {}
 
     @Nested

@@ -11,6 +11,7 @@ import io.kvorum.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ final class UnreadResponsesIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"grpc", "grpc-direct"})
+    @ValueSource(strings = "grpc")
     void theServerSurvivesAndGetsItsMemoryBack(String transport) throws Exception {
         try (ServerProcess server = ServerProcess.in(
                         directory, "--client-transports=" + transport + ",http", "--bcrypt-cost=4")
@@ -54,6 +55,13 @@ final class UnreadResponsesIT {
                     .isEqualTo(200);
             assertThat(server.log()).doesNotContain("OutOfMemory").doesNotContain("Exception");
         }
+    }
+
+    @ParameterizedTest
+    @Tag("deep")
+    @ValueSource(strings = "grpc-direct")
+    void theServerSurvivesWithAnotherTransport(String transport) throws Exception {
+        theServerSurvivesAndGetsItsMemoryBack(transport);
     }
 
     /** Stays within each stream's initial window. The connection's window makes the client wait until the server has read most of it. */

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,7 @@ class ClientFailoverIT {
     }
 
     @Test
+    @Tag("deep")
     void aLeaseIsKeptWhenTheLeaderIsKilled() {
         try (KeptLease lease = client.keep(Duration.ofSeconds(15))) {
             client.kv()

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,16 +31,7 @@ final class KeyFormsIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "ecparam -genkey -name prime256v1",
-                "ecparam -genkey -name secp384r1 -noout",
-                "ecparam -genkey -name secp521r1",
-                "genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256",
-                "genpkey -algorithm ED25519",
-                "genpkey -algorithm RSA",
-                "genrsa -traditional"
-            })
+    @ValueSource(strings = {"ecparam -genkey -name prime256v1", "genpkey -algorithm ED25519", "genrsa -traditional"})
     void aKeyWorksOnBothSides(String generate) throws IOException {
         openssl(generate + " -out key.pem");
         openssl("req -x509 -key key.pem -subj /CN=both -addext subjectAltName=IP:127.0.0.1 -text -out cert.pem");
@@ -50,6 +42,19 @@ final class KeyFormsIT {
         String saved = "\ufeff" + (Files.readString(key) + Files.readString(certificate)).replace("\n", "\r\n");
         assertMutualTls(
                 Files.writeString(certificate, saved), Files.writeString(key, saved, StandardCharsets.UTF_16LE));
+    }
+
+    @ParameterizedTest
+    @Tag("deep")
+    @ValueSource(
+            strings = {
+                "ecparam -genkey -name secp384r1 -noout",
+                "ecparam -genkey -name secp521r1",
+                "genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256",
+                "genpkey -algorithm RSA"
+            })
+    void otherKeysWorkOnBothSides(String generate) throws IOException {
+        aKeyWorksOnBothSides(generate);
     }
 
     /** The member starts with BoringSSL, because its own certificate and its CA are ordinary. */

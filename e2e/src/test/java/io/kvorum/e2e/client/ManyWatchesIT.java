@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One client has far more streams than one connection allows. */
 final class ManyWatchesIT {
-    private static final int WATCHES = 10_000;
+    private static final int WATCHES = Integer.getInteger("kvorum.client.watches", 10_000);
 
     private final ExecutorService threads = Executors.newFixedThreadPool(100);
 

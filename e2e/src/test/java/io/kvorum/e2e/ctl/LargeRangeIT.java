@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +62,7 @@ final class LargeRangeIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"json,false", "simple,false", "fields,false", "protobuf,false", "json,true"})
+    @CsvSource({"simple,false", "json,true"})
     void theResponseNeedNotFitInTheHeap(String format, boolean stream) throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
 
@@ -72,6 +73,13 @@ final class LargeRangeIT {
         assertThat(Files.mismatch(directory.resolve("out"), printedFromMemory(format)))
                 .isEqualTo(-1);
         assertThat(temporary).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @Tag("deep")
+    @CsvSource({"json,false", "fields,false", "protobuf,false"})
+    void theResponseNeedNotFitInTheHeapInOtherFormats(String format, boolean stream) throws Exception {
+        theResponseNeedNotFitInTheHeap(format, stream);
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ final class OtherReleasesIT {
 
     /** What users of etcdctl 3.7.1 saw with etcd 3.7.1, seen with the etcd 3.4 of this machine. */
     @Test
+    @Tag("deep")
     void olderServer() throws Exception {
         Path program = Programs.require("etcd");
         Process version = new ProcessBuilder(program.toString(), "--version").start();

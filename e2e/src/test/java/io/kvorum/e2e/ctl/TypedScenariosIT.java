@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,7 @@ final class TypedScenariosIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"scenarios,kvorumctl", "scenarios,etcdctl", "scripts,etcdctl"})
+    @CsvSource({"scenarios,kvorumctl", "scripts,etcdctl"})
     void eachEndsAsWithEtcd(String transcript, String name) throws Exception {
         Path program = PackagedServer.HOME.resolve("bin/kvorumctl");
         PackagedServer.require();
@@ -51,6 +52,13 @@ final class TypedScenariosIT {
                         .run(steps);
             }
         }
+    }
+
+    @ParameterizedTest
+    @Tag("deep")
+    @CsvSource("scenarios,etcdctl")
+    void theScenariosEndAlikeUnderTheOtherName(String transcript, String name) throws Exception {
+        eachEndsAsWithEtcd(transcript, name);
     }
 
     private static Step typed(Step step, String name) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ final class V2CommandsIT {
     }
 
     @Test
+    @Tag("deep")
     void everyCommandPrintsTheSameWithEtcd() throws Exception {
         Path program = Programs.require("etcd");
         try (RealEtcd one = RealEtcd.start(program, Files.createDirectory(directory.resolve("1")), "--enable-v2=true");

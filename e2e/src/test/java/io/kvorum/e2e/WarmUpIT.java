@@ -10,6 +10,7 @@ import io.kvorum.testing.TestCluster;
 import io.kvorum.testing.TestMember;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +25,20 @@ final class WarmUpIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " --storage=memory --wal=memory --client-transports=grpc-direct"})
+    @ValueSource(strings = "")
     void aServerThatNobodyCallsWarmsUpWithDataOfItsOwn(String plugins) {
         assertWarmsUp((LONG_ENOUGH + plugins).split(" "));
     }
 
+    @ParameterizedTest
+    @Tag("deep")
+    @ValueSource(strings = " --storage=memory --wal=memory --client-transports=grpc-direct")
+    void aServerWithOtherPluginsWarmsUp(String plugins) {
+        aServerThatNobodyCallsWarmsUpWithDataOfItsOwn(plugins);
+    }
+
     @Test
+    @Tag("deep")
     void aServerWithAnOptionalStorageWarmsUpWithASubstitute() {
         Path plugins = ChosenParts.pluginFolder("storage", "rocksdb").orElseThrow();
         assertWarmsUp(LONG_ENOUGH, "--storage=rocksdb", "--plugin-dir=" + plugins);
@@ -48,6 +57,7 @@ final class WarmUpIT {
 
     /** Its clients are with the others meanwhile. */
     @Test
+    @Tag("deep")
     void aMemberThatReturnsWarmsUpBeforeItServes() {
         try (TestCluster cluster = Clusters.start(directory, 3)) {
             TestMember returning = cluster.follower();

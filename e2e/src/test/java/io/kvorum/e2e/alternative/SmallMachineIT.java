@@ -17,6 +17,7 @@ final class SmallMachineIT {
     final class MachineKind extends MachineKindIT {}
 
     @Nested
+    @Tag("deep")
     final class Jetcd extends JetcdIT {}
 
     @Nested

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** A service that breaks a rule on a real member fails that rule's test. */
-@Tag("slow")
+@Tag("deep")
 final class WrongHostedServiceTest {
     private static final String RESPONDS = "required_svc13_everyStreamHasASampleAndResponds";
     private static final String BACK_PRESSURE = "required_svc14_aRefusedResponseIsOfferedAgain";

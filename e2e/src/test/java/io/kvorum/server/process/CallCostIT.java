@@ -8,6 +8,7 @@ import io.kvorum.e2e.WatchStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ final class CallCostIT {
     private record Call(String name, long bytecodesMax, Runnable make) {}
 
     @ParameterizedTest
-    @CsvSource({"grpc-direct, 40000, 45000", "grpc, 150000, 200000"})
+    @CsvSource("grpc-direct, 40000, 45000")
     void callsTakeAShortWay(String transport, long unaryMax, long watchedMax) throws Exception {
         int port = ServerProcess.freePort();
         try (ServerProcess server = ServerProcess.in(directory, "--client-transports=" + transport + ",http")
@@ -53,6 +54,13 @@ final class CallCostIT {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @Tag("deep")
+    @CsvSource("grpc, 150000, 200000")
+    void callsThroughGrpcJavaStayWithinTheirBounds(String transport, long unaryMax, long watchedMax) throws Exception {
+        callsTakeAShortWay(transport, unaryMax, watchedMax);
     }
 
     /** Now and then a timer or a ping falls into a sample. */

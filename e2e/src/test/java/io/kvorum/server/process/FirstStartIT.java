@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A first start that is cut short can be repeated, wherever it was cut. */
 final class FirstStartIT {
-    private static final int KILLS = 4;
+    private static final int KILLS = Integer.getInteger("kvorum.firststart.kills", 4);
 
     @TempDir
     Path directory;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -232,6 +233,7 @@ final class LauncherIT {
 
     /** Whoever unpacks the archive and starts it: the second start is a fast one. What an older release has left there goes. */
     @Test
+    @Tag("deep")
     void aServerThatNobodyHasPreparedPreparesTheNextStart() throws Exception {
         Path home = unpacked();
         Path old = Files.createDirectory(home.resolve("lib/prepared")).resolve("1234.jar");

@@ -7,6 +7,7 @@ import io.kvorum.server.Kvorum;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ final class ServerProcessIT {
 
     /** etcd waits for its lock instead. */
     @Test
+    @Tag("deep")
     void c68_aSecondProcessIsToldWhoHoldsTheDirectory() {
         try (ServerProcess first = ServerProcess.in(directory).start()) {
             Path data = directory.resolve("default.etcd");
@@ -107,6 +109,7 @@ final class ServerProcessIT {
     }
 
     @Test
+    @Tag("deep")
     void c56_aPortInUseEndsTheStart() {
         try (ServerProcess first = ServerProcess.in(directory).start();
                 ServerProcess second = ServerProcess.in(directory)) {

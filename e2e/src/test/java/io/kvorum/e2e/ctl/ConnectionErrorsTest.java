@@ -2,15 +2,22 @@ package io.kvorum.e2e.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.client.TlsOptions;
 import io.kvorum.server.Kvorum;
 import io.kvorum.server.process.ServerProcess;
 import io.kvorum.tck.certificate.IssuedCertificate;
 import io.kvorum.tck.certificate.TestAuthority;
+import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +72,35 @@ final class ConnectionErrorsTest {
             assertThat(error(server, flags(sameCaName, "")))
                     .contains("Check --cert")
                     .doesNotContain("--endpoints");
+        }
+    }
+
+    /** As a TLS proxy does whose backend is down. */
+    @Test
+    void aServerThatClosesAfterTheHandshakeIsNotTakenForAPlainOne() throws IOException {
+        IssuedCertificate own = root.issue("proxy", HOST);
+        SSLContext tls = TlsOptions.usual()
+                .withCertificate(
+                        own.writeCertificate(directory.resolve("proxy.pem")),
+                        own.writeKey(directory.resolve("proxy.key")))
+                .context();
+        try (ServerSocket proxy = tls.getServerSocketFactory().createServerSocket(0, 5, InetAddress.getByName(HOST))) {
+            CompletableFuture<String> error = CompletableFuture.supplyAsync(() -> CtlResult.run(
+                            "https://" + HOST + ":" + proxy.getLocalPort(),
+                            "--cacert=" + caBundle,
+                            "--dial-timeout=1m",
+                            "--command-timeout=1m",
+                            "get",
+                            "key")
+                    .error());
+            proxy.setSoTimeout(60_000);
+            try (Socket accepted = proxy.accept()) {
+                assertThat(accepted.getInputStream().read()).isNotNegative();
+                accepted.shutdownOutput();
+                assertThat(error.join())
+                        .contains("closed the connection after the TLS handshake")
+                        .doesNotContain("write https://");
+            }
         }
     }
 

@@ -38,11 +38,12 @@ final class FrameReader {
     }
 
     /** Reads the server's connection preface, a SETTINGS frame. */
-    void greeting() throws IOException {
+    void greeting(boolean secure) throws IOException {
         try {
             begin();
         } catch (EOFException closed) {
-            throw new IOException(CLOSED_AT_ONCE, closed);
+            throw new IOException(
+                    secure ? "the server closed the connection after the TLS handshake" : CLOSED_AT_ONCE, closed);
         }
         if (length >> 16 == TLS_ALERT) {
             throw new IOException("the server uses TLS: write https:// before its address");

@@ -68,7 +68,7 @@ public final class Http2Connection implements AutoCloseable {
         out.greet(settings, WINDOW_INCREMENT);
         reader = new FrameReader(
                 new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16)), new Listener());
-        reader.greeting();
+        reader.greeting(secure);
 
         thread = new ReaderThread("etcd-client " + name);
         thread.setDaemon(true);

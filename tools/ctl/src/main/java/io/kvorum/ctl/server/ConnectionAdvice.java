@@ -49,7 +49,8 @@ public enum ConnectionAdvice {
 
     private String remedy(CertificateRequest request) {
         return switch (request.outcome()) {
-            case NO_CERTIFICATE -> "Pass one with " + certificateFlag + "=FILE " + keyFlag + "=FILE";
+            case NO_CERTIFICATE ->
+                "If the server requires one, pass it with " + certificateFlag + "=FILE " + keyFlag + "=FILE";
             case UNKNOWN_CA ->
                 "Pass a certificate from a CA in the server's --trusted-ca-file with " + certificateFlag
                         + ", followed in the file by any intermediate CAs";
@@ -60,7 +61,7 @@ public enum ConnectionAdvice {
                         .findFirst()
                         .map(dates -> "The certificate \"" + dates.certificate().getSubjectX500Principal() + "\" in "
                                 + certificateFlag + " " + dates.description() + ". " + remedy(dates))
-                        .orElse("Check " + certificateFlag + " and the server's log");
+                        .orElse("Check " + certificateFlag + ", and the server's log for this or another cause");
         };
     }
 

@@ -46,7 +46,7 @@ public record PeerUrlCheck(Configuration configuration, NodeIdentity identity, S
                             + " cluster of one. To found the listed cluster without this data, stop all listed members, move {}"
                             + " away on each (and --wal-dir, if set), and start them. To keep this member's data, stop the others"
                             + " and move only their data away, run \"kvorumctl member update {} --peer-urls={}\" here, and add them"
-                            + " one at a time with \"kvorumctl member add\"",
+                            + " one at a time with \"kvorumctl member add\" and the settings that it prints",
                     Path.of(configuration.dataDirectory(), "member"),
                     self,
                     String.join(",", flag.urls()));

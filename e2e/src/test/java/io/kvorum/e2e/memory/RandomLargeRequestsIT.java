@@ -136,7 +136,9 @@ final class RandomLargeRequestsIT {
                         () -> requests.sendWhile(running::get, outcome -> outcomes.merge(outcome, 1, Integer::sum)),
                         task -> new Thread(task).start()))
                 .toList();
-        Await.holdsWithin(Duration.ofSeconds(LOAD_SECONDS_MIN + random.nextInt(2 * LOAD_SECONDS_MIN + 1)), () -> !alive.getAsBoolean());
+        Await.holdsWithin(
+                Duration.ofSeconds(LOAD_SECONDS_MIN + random.nextInt(2 * LOAD_SECONDS_MIN + 1)),
+                () -> !alive.getAsBoolean());
         // A full store refuses most puts, until a deletion and a compaction have happened to make room.
         Await.holdsWithin(
                 TIMEOUT,

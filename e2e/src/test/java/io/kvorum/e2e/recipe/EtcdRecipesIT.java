@@ -5,13 +5,11 @@ import io.kvorum.e2e.RealEtcd;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes against {@link Programs#referenceEtcd()}. CI runs this with etcd 3.7 and with 3.4. */
 @SuppressWarnings("NullAway.Init") // set before the tests
-@Tag("deep")
 final class EtcdRecipesIT extends RecipesContract {
     private RealEtcd etcd;
 

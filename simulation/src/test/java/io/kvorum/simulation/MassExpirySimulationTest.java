@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Mass expiry with the real engine and Raft, in virtual time. {@code -Dkvorum.leases.count=100000} runs it at full size, with a heap of
  * 2 GiB.
  */
+@Tag("slow")
 final class MassExpirySimulationTest {
     private static final int COUNT = Integer.getInteger("kvorum.leases.count", 4_000);
     private static final int BATCH = 1_000;

@@ -6,6 +6,7 @@ import io.kvorum.simulation.node.Backup;
 import io.kvorum.simulation.node.SimulatedNode;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores that reach the members in every order. Member 0 is the leader before the restore. */
+@Tag("slow")
 final class RestoreSimulationTest {
     private static final String OUTNUMBERED = "history differs from that of the majority";
     private static final int SHORT_LOG = 10;

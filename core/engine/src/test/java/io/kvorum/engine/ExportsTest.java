@@ -39,9 +39,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the engine guarantees to an exporter. */
+@Tag("slow")
 class ExportsTest {
     private static final int HISTORY_BYTES = 64 << 10;
     private static final Duration A_WHILE = Duration.ofSeconds(2);

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streams and long polls of a plug-in's service. */
+@Tag("slow")
 final class WaitingCallsTest {
     private static final StringValue KEY = StringValue.of("k");
 

@@ -18,11 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The first member of an embedded cluster, while the others are not running. */
+@Tag("slow")
 final class EmbeddedStartupTest {
     private final Map<String, String> members =
             Map.of("a", "http://127.0.0.1:" + FreePorts.next(), "b", "http://127.0.0.1:" + FreePorts.next());

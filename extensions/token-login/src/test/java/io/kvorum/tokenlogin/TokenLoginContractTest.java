@@ -8,7 +8,9 @@ import io.kvorum.tck.auth.AuthenticatorContract;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class TokenLoginContractTest extends AuthenticatorContract {
     private final LocalIssuer issuer = new LocalIssuer();
 

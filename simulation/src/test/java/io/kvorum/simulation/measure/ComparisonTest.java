@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The expected figures are calculated from the scenario and the protocol. */
+@Tag("slow")
 final class ComparisonTest {
     private static final Parts RAFT = DefaultParts.raft().withConsensusSettings(Map.of());
     private static final String LOCAL = "site a 3; rtt a a 10 ms; sync 1 ms; ";

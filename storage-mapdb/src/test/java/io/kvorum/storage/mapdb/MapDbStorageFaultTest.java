@@ -30,10 +30,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the backend does when the disk refuses, fills up or lies, and what readers may do to it. */
+@Tag("slow")
 final class MapDbStorageFaultTest {
     @TempDir
     Path root;

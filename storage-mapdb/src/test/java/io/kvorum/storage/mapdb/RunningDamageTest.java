@@ -28,10 +28,12 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody writes into the files of a store that is in use. */
+@Tag("slow")
 final class RunningDamageTest {
     private static final int ROWS = 20_000;
     private static final int VALUE_BYTES = 200;

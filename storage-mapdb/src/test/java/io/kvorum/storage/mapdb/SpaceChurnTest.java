@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LongSummaryStatistics;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rows that come and go: what deletions leave behind is known, and comes back by rebuilding beside the writer. */
+@Tag("slow")
 final class SpaceChurnTest {
     private static final int ROUNDS = 5;
     private static final int BATCHES_PER_ROUND = 300;

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Calls avoid endpoints that cannot serve, and return to them. The timeouts are so long that waiting for one fails the test. */
 @Timeout(60)
+@Tag("slow")
 final class EndpointStatesTest {
     private final FakeMember troubled;
     private final FakeMember healthy;

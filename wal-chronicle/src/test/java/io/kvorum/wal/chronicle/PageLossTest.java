@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Power failures with segments that Chronicle writes, and with missing syncs. The contract tests cover the other ways of writing. */
+@Tag("slow")
 final class PageLossTest {
     @Test
     void wal2_wal4_powerLossLeavesAPrefixWithAllThatWasSynced(@TempDir Path directory) throws IOException {

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bytes are changed at random places of a synced log: it is refused or whole, never served damaged, never a hang. */
+@Tag("slow")
 final class RandomDamageTest {
     private static final int ROUNDS = Integer.getInteger("kvorum.damage.rounds", 100);
 

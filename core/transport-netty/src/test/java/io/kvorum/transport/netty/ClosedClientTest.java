@@ -28,6 +28,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** LIS-7 with a service that responds late: the connection is reset while most of its requests are still buffered. */
 @Timeout(300)
+@Tag("slow")
 final class ClosedClientTest {
     private static final int SECONDS = 60;
     private static final int REQUESTS = 100;

@@ -20,9 +20,11 @@ import io.kvorum.transport.grpc.peer.connection.PeerSettings;
 import io.kvorum.transport.grpc.peer.wire.PeerMethod;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections that are made, break, are made again, and do not wait for one another. */
+@Tag("slow")
 class PeerConnectionsTest {
     private final String urlOne = LoopbackPorts.url();
     private final String urlTwo = LoopbackPorts.url();

@@ -17,9 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PEER-5: snapshots travel on a stream of their own, with back-pressure, and go on where they were interrupted. */
+@Tag("slow")
 class PeerSnapshotTest {
     private static final int BYTES = 8_000_000;
 

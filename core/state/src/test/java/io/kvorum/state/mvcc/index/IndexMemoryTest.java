@@ -8,9 +8,11 @@ import java.lang.management.MemoryMXBean;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The heap that a key takes decides how many keys a member can have; docs/operations.md has these figures. */
+@Tag("slow")
 public final class IndexMemoryTest {
     private static final int KEYS = 500_000;
     private static final HexFormat HEX = HexFormat.of();

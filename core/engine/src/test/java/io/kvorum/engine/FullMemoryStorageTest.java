@@ -65,6 +65,18 @@ final class FullMemoryStorageTest {
         assertThat(fill(prefix)).isGreaterThan(capacity * 9 / 10);
     }
 
+    /** The removal of the values alone brings the old estimate a little below the limit. */
+    @Test
+    void aCompactionThatEndsJustBelowTheLimitMakesRoomAtOnce() {
+        String prefix = "k".repeat(1_000);
+        int capacity = fill(prefix, 100);
+
+        compact(deleteAll());
+        for (int key = 0; key < capacity / 5; key++) {
+            assertThat(put(prefix + key)).isPositive();
+        }
+    }
+
     @Test
     void rememberedRequestsDoNotKeepTheStoreFull() {
         for (int request = 0; request < 2_000; request++) {
@@ -76,9 +88,13 @@ final class FullMemoryStorageTest {
     }
 
     private int fill(String prefix) {
+        return fill(prefix, 0);
+    }
+
+    private int fill(String prefix, int valueBytes) {
         int[] keys = {0};
         assertThatThrownBy(() -> IntStream.range(0, 10_000).forEach(key -> {
-                    put(prefix + key);
+                    put(prefix + key, "v".repeat(valueBytes));
                     keys[0]++;
                     world.run(Duration.ofMillis(50));
                 }))
@@ -87,9 +103,13 @@ final class FullMemoryStorageTest {
     }
 
     private long put(String key) {
+        return put(key, "");
+    }
+
+    private long put(String key, String value) {
         return world.call(
                         kv::put,
-                        PutRequest.newBuilder().setKey(EngineWorld.bytes(key)).build())
+                        PutRequest.newBuilder().setKey(EngineWorld.bytes(key)).setValue(EngineWorld.bytes(value)).build())
                 .header()
                 .revision();
     }

@@ -115,8 +115,8 @@ final class CompactionRunner {
         } else {
             running = false;
             meters.end();
-            answerWaiters();
             components.get().onCompacted();
+            answerWaiters();
         }
     }
 

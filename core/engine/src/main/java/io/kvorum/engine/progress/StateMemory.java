@@ -37,6 +37,9 @@ public final class StateMemory implements Component {
     /** Admitted requests may exceed the limit by this part of it, so that clients near the limit get its error instead of a busy one. */
     private static final int OVERSHOOT_PARTS = 16;
 
+    /** The state is nearly full when less than this part of the limit is free. */
+    private static final int NEARLY_FULL_PARTS = 8;
+
     private static final long MESSAGE_BYTES = 200;
     /** A parsed user or role is about this many times as large as its encoding. */
     private static final long PARSING_FACTOR = 4;
@@ -179,8 +182,8 @@ public final class StateMemory implements Component {
     @Override
     public void onCompacted() {
         outdated.set(true);
-        if (isFull()) {
-            // The client that has compacted is about to write.
+        if (bytes() >= limit.bytes() - limit.bytes() / NEARLY_FULL_PARTS) {
+            // The client that has compacted is about to write, and the removal alone may have freed only a little.
             measureKeys();
         }
     }

@@ -15,7 +15,6 @@ import io.kvorum.state.mvcc.index.FoundRevision;
 import io.kvorum.state.mvcc.index.IndexLeaf;
 import io.kvorum.state.mvcc.index.IndexMemory;
 import io.kvorum.state.mvcc.index.KeyIndex;
-import io.kvorum.state.mvcc.index.ObsoleteRevisions;
 import io.kvorum.state.mvcc.index.PagedSelections;
 import io.kvorum.state.mvcc.index.PastPairs;
 import io.kvorum.state.mvcc.index.Selection;
@@ -322,11 +321,6 @@ public final class MvccStore implements History {
      */
     public long nextRemoval() {
         return compaction.choosePass(publishedCompactRevision);
-    }
-
-    /** Whether the removal for a compaction revision would free anything. May visit the whole index. Any thread, while no removal runs. */
-    public boolean hasObsolete(long revision) {
-        return ObsoleteRevisions.exist(index, revision);
     }
 
     /** Up to which compaction revision the removal is finished; -1 for none. Any thread. */

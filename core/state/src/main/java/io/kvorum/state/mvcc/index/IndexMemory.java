@@ -33,6 +33,11 @@ public record IndexMemory(KeyIndex index, long compacted) {
         return bytes < limit / UNPACKING_FACTOR ? bytes : measure(index.root(), true);
     }
 
+    /** Whether the removal for a compaction revision would free anything. May visit the whole index. Call it while no removal runs. */
+    public boolean hasObsolete(long revision) {
+        return ObsoleteRevisions.exist(index, revision);
+    }
+
     /** The memory of the deletions that the last compaction has kept, as rows of an in-memory storage. Visits the whole index. */
     public long keptRowBytes() {
         long[] bytes = {0};

@@ -1,11 +1,11 @@
 package io.kvorum.state.mvcc.index;
 
 /** Predicts whether an {@link IndexCompactor} would remove anything. Any thread, while no compaction removes revisions. */
-public final class ObsoleteRevisions {
+final class ObsoleteRevisions {
     private ObsoleteRevisions() {}
 
     /** Stops at the first obsolete revision, and visits the whole index if there is none. */
-    public static boolean exist(KeyIndex index, long compactRevision) {
+    static boolean exist(KeyIndex index, long compactRevision) {
         return exist(index.root(), compactRevision);
     }
 

@@ -109,7 +109,10 @@ final class FullMemoryStorageTest {
     private long put(String key, String value) {
         return world.call(
                         kv::put,
-                        PutRequest.newBuilder().setKey(EngineWorld.bytes(key)).setValue(EngineWorld.bytes(value)).build())
+                        PutRequest.newBuilder()
+                                .setKey(EngineWorld.bytes(key))
+                                .setValue(EngineWorld.bytes(value))
+                                .build())
                 .header()
                 .revision();
     }

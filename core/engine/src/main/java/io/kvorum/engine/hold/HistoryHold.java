@@ -41,7 +41,8 @@ public final class HistoryHold {
                 .or(() -> shortage(Resource.MEMORY, heap - lowestHeapBytes));
         // Later compactions wait behind the delayed one, so the latest decides what can be freed.
         long revision = store.compactRevision();
-        if (shortage.isPresent() && (revision == uselessRevision || !store.memory().hasObsolete(revision))) {
+        if (shortage.isPresent()
+                && (revision == uselessRevision || !store.memory().hasObsolete(revision))) {
             uselessRevision = revision;
             space.suspendQuotaUntilRemoved(-1);
             return true;

@@ -19,10 +19,9 @@ import io.kvorum.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member with 128 MiB of heap is filled with keys, far below its quota. */
 final class HeapLimitIT {
@@ -37,9 +36,18 @@ final class HeapLimitIT {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "keys of {0} bytes")
-    @ValueSource(ints = {1000, 100})
-    void writesAreRejectedUntilKeysAreDeleted(int keyBytes) {
+    @Test
+    void writesOfLongKeysAreRejectedUntilKeysAreDeleted() {
+        assertRejectedUntilKeysAreDeleted(1000);
+    }
+
+    @Test
+    @Tag("deep")
+    void writesOfShortKeysAreRejectedUntilKeysAreDeleted() {
+        assertRejectedUntilKeysAreDeleted(100);
+    }
+
+    private void assertRejectedUntilKeysAreDeleted(int keyBytes) {
         try (ServerProcess server = start();
                 GrpcClient client = new GrpcClient(server.endpoint())) {
             assertThatThrownBy(() -> fill(client, keyBytes, 0)).hasMessageContaining("--state-memory-bytes");

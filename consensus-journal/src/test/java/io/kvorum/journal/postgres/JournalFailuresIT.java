@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers with the default storage, under load, on a primary with a synchronous standby: kills, failovers and membership changes. */
+@Tag("deep")
 final class JournalFailuresIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

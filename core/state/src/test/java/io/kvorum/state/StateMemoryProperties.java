@@ -18,7 +18,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 
 /** The estimate that decides whether a member admits writes, against the heap that the state really takes. */
-@Tag("slow")
+@Tag("deep")
 final class StateMemoryProperties {
     private static final double FACTOR_MAX = 1.5;
     private static final int[] PREFIX_BYTES = {0, 8, 50, 500};

@@ -21,6 +21,7 @@ final class SmallMachineIT {
     final class Jetcd extends JetcdIT {}
 
     @Nested
+    @Tag("deep")
     final class Tls extends TlsIT {}
 
     @Nested

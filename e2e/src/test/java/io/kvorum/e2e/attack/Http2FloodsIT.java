@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ public class Http2FloodsIT {
     }
 
     @Test
+    @Tag("deep")
     void streamsThatMakeTheServerReset() throws Exception {
         isSentAway((connection, i) -> {
             int stream = connection.open("KV/Range");

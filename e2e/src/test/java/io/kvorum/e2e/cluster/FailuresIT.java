@@ -129,6 +129,7 @@ public class FailuresIT {
     }
 
     @Test
+    @Tag("deep")
     void s163_s164_killOfAFollowerAndThenOfTheLeader() {
         TestMember leader = cluster.leader();
         TestMember follower = cluster.othersThan(leader).get(0);
@@ -197,6 +198,7 @@ public class FailuresIT {
     }
 
     @Test
+    @Tag("deep")
     void partitionOfAFollower() {
         TestMember follower = cluster.follower();
         long term = cluster.leader().awaitStatus().getRaftTerm();

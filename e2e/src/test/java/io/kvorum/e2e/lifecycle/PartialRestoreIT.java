@@ -77,6 +77,7 @@ final class PartialRestoreIT {
     }
 
     @Test
+    @Tag("deep")
     void membersOfTheLastReleaseAreToldApartByTheirHistory() throws IOException {
         try (MixedReleaseCluster mixed = MixedReleaseCluster.start(directory, LAST_RELEASE, LAST_RELEASE, CURRENT)) {
             TestCluster cluster = mixed.cluster();

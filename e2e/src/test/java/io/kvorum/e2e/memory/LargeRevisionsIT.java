@@ -87,6 +87,7 @@ final class LargeRevisionsIT {
     }
 
     @Test
+    @Tag("deep")
     void aLongCommonPrefixCostsLittle() {
         run(256, (server, client) -> new ManyKeys("k/" + "x".repeat(500) + "/").put(client, 115_000));
         run(

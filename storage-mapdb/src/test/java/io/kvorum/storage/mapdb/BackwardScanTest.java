@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class BackwardScanTest {
     private static final int STEP = 1_000;
-    private static final int ROWS = 2_000;
+    private static final int ROWS = Integer.getInteger("kvorum.scan.rows", 2_000);
     private static final int SCANNED = 10;
 
     @TempDir

@@ -148,7 +148,7 @@ final class V2CommandsIT {
     /** Without what is left of lifetimes, and without help texts, whose wording is free. */
     private static String calm(String text) {
         return inOrder(text)
-                .replaceAll("(?m)^(TTL: |.*\"ttl\":)\\d+", "$1*")
+                .replaceAll("(?m)(^TTL: |\"ttl\":)\\d+", "$1*")
                 .replaceAll("\"expiration\":\"[^\"]*\"", "*")
                 .replaceAll("(?m)^stty: .*\n", "")
                 .replaceAll("(?m)^([A-Z ]+:| .*|These are .*|)\n", "");

@@ -9,8 +9,10 @@ import io.kvorum.server.plugin.InstalledPlugins;
 import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
 import io.kvorum.server.preparation.Training;
+import io.kvorum.server.preparation.TrainingCertificate;
 import io.kvorum.server.wiring.Node;
 import io.kvorum.spi.ComponentException;
+import io.kvorum.tls.KeyPairFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -50,6 +52,7 @@ final class PrepareCommand {
     /** Starts the member as {@link Main} does: what a start does in another way would be new to the JVM at each one. */
     private static void train(List<String> given) throws IOException, GeneralSecurityException {
         Path directory = Files.createTempDirectory("kvorum-training-");
+        KeyPairFiles tls = TrainingCertificate.in(directory.resolve("tls"));
         String urls = "http://127.0.0.1:0,https://127.0.0.1:0";
         Map<String, String> settings = new LinkedHashMap<>(Map.of(
                 "data-dir",
@@ -58,8 +61,10 @@ final class PrepareCommand {
                 urls,
                 "advertise-client-urls",
                 urls,
-                "auto-tls",
-                "true",
+                "cert-file",
+                tls.certificate().path().toString(),
+                "key-file",
+                tls.key().path().toString(),
                 "enable-v2",
                 "true",
                 "listen-peer-urls",

@@ -4,6 +4,7 @@ import io.kvorum.formats.PemText;
 import io.kvorum.formats.PemText.Block;
 import io.kvorum.tls.pem.BinaryForm;
 import io.kvorum.tls.pem.KeyForms;
+import io.kvorum.tls.pem.PrivateKeys;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -44,7 +45,7 @@ record PemFile(NamedFile name, byte[] content) {
             throw new WrongFileException(
                     name, "is encrypted, and encrypted keys are not supported: save it without a password");
         }
-        return read(block, "key", bytes -> KeyForms.privateKey(bytes.readAllBytes()));
+        return read(block, "key", bytes -> PrivateKeys.parse(bytes.readAllBytes()));
     }
 
     /** The first public key: one by itself, that of a certificate, or the one that belongs to a private key. */

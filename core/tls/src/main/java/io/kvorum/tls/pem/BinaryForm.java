@@ -60,7 +60,7 @@ public final class BinaryForm {
 
     private static boolean isKey(byte[] content) {
         try {
-            KeyForms.privateKey(content);
+            PrivateKeys.parse(content);
             return true;
         } catch (GeneralSecurityException | IllegalArgumentException otherKind) {
             return false;

@@ -4,7 +4,6 @@ import io.kvorum.formats.Pkcs8;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.InvalidKeySpecException;
@@ -23,7 +22,7 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /**
- * Parses keys written by OpenSSL, cfssl and Java. As in Go, the format is detected from the content, not from the PEM
+ * Parses public keys written by OpenSSL, cfssl and Java. As in Go, the format is detected from the content, not from the PEM
  * label.
  */
 public final class KeyForms {
@@ -31,25 +30,6 @@ public final class KeyForms {
             new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
 
     private KeyForms() {}
-
-    /**
-     * Reads a private key.
-     *
-     * @param encoded in DER
-     * @throws IllegalArgumentException if the bytes are not a key
-     * @throws GeneralSecurityException if Java does not support the key type
-     */
-    public static PrivateKey privateKey(byte[] encoded) throws GeneralSecurityException {
-        try {
-            return new JcaPEMKeyConverter().getPrivateKey(toPkcs8(encoded));
-        } catch (IOException unknown) {
-            throw new InvalidKeySpecException("Java does not support its key type", unknown);
-        }
-    }
-
-    private static PrivateKeyInfo toPkcs8(byte[] encoded) {
-        return PrivateKeyInfo.getInstance(Pkcs8.of(encoded, null));
-    }
 
     /**
      * Reads a public key.
@@ -79,12 +59,12 @@ public final class KeyForms {
      * Extracts the public key from an RSA or EC private key. Empty for other types, or if the key does not include it.
      */
     public static Optional<PublicKey> publicHalf(byte[] encoded) throws GeneralSecurityException {
-        if (privateKey(encoded) instanceof RSAPrivateCrtKey rsa) {
+        if (PrivateKeys.parse(encoded) instanceof RSAPrivateCrtKey rsa) {
             return Optional.of(KeyFactory.getInstance("RSA")
                     .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent())));
         }
         try {
-            PrivateKeyInfo info = toPkcs8(encoded);
+            PrivateKeyInfo info = PrivateKeyInfo.getInstance(Pkcs8.of(encoded, null));
             AlgorithmIdentifier algorithm = info.getPrivateKeyAlgorithm();
             ASN1BitString publicBits = algorithm.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)
                     ? ECPrivateKey.getInstance(info.parsePrivateKey()).getPublicKey()

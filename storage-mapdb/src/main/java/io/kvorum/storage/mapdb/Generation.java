@@ -264,9 +264,9 @@ final class Generation {
         return pages.dataLength() >>> Page.SHIFT;
     }
 
-    /** Compares a page of the data file with its checksum. Any thread. */
-    void check(long page) {
-        pages.reader().check(page);
+    /** Compares the data file's pages from {@code first} to before {@code end} with their checksums. Any thread. */
+    void check(long first, long end) {
+        pages.reader().check(first, end);
     }
 
     /**

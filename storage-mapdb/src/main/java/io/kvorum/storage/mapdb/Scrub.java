@@ -89,9 +89,7 @@ final class Scrub {
         long pages = generation.pageCount();
         long end = Math.min(pages, next + pagesPerTurn);
         long from = next;
-        for (long number = from; number < end; number++) {
-            generation.check(number);
-        }
+        generation.check(from, end);
         bytes.add(end - from << Page.SHIFT);
         next = end;
         if (end == pages) {

@@ -3,6 +3,7 @@ package io.kvorum.storage.mapdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -21,6 +22,7 @@ import io.kvorum.tck.sim.SimulatedRuntime;
 import io.kvorum.tck.sim.Simulation;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -161,6 +163,18 @@ final class RunningDamageTest {
                     .isTrue();
             assertThatThrownBy(unread::stats).isInstanceOf(StorageException.class);
         }
+    }
+
+    /** Its garbage would cause young collections in an otherwise quiet member. */
+    @Test
+    void theScrubAllocatesFarLessThanItReads() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        simulation.runFor(Duration.ofSeconds(2));
+        long before = threads.getCurrentThreadAllocatedBytes();
+        simulation.runFor(Duration.ofSeconds(10));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10 * (64L << 10) / 4);
+        assertThat(runtime.metrics().exposition()).contains("kvorum_storage_scrubbed_bytes_total " + 12 * (64L << 10));
     }
 
     @Test

@@ -51,8 +51,7 @@ final class PageFile implements AutoCloseable {
     }
 
     /** A copy of a page as it is now; null if the disk does not give it, or somebody cut the file. */
-    byte[] copyPage(long number) {
-        byte[] copy = new byte[Page.SIZE];
+    byte[] copyPage(long number, byte[] copy) {
         try {
             return reader.read(ByteBuffer.wrap(copy), number << Page.SHIFT) ? copy : null;
         } catch (IOException unreadable) {

@@ -44,7 +44,7 @@ public final class PageReader {
                 return page;
             }
             long seal = table.seal(number);
-            page = copy(number, seal);
+            page = copy(number, seal, new byte[Page.SIZE]);
             if (page != null) {
                 cache.offer(number, seal, page);
                 return page;
@@ -83,19 +83,22 @@ public final class PageReader {
 
     /** The page as the file has it, to be read only; null if it is damaged, or is being written over. */
     byte[] inFile(long number) {
-        return copy(number, table.seal(number));
+        return copy(number, table.seal(number), new byte[Page.SIZE]);
     }
 
-    /** Compares a page in the file with its checksum, whoever has it in memory. */
-    public void check(long number) {
-        long seal = table.seal(number);
-        if (copy(number, seal) == null) {
-            requireWrittenOver(number, seal);
+    /** Compares the file's pages from {@code first} to before {@code end} with their checksums, even if they are in memory. */
+    public void check(long first, long end) {
+        byte[] buffer = new byte[Page.SIZE];
+        for (long number = first; number < end; number++) {
+            long seal = table.seal(number);
+            if (copy(number, seal, buffer) == null) {
+                requireWrittenOver(number, seal);
+            }
         }
     }
 
-    private byte[] copy(long number, long seal) {
-        byte[] copy = number << Page.SHIFT < data.length() ? data.copyPage(number) : PagedVolume.ZERO_PAGE;
+    private byte[] copy(long number, long seal, byte[] buffer) {
+        byte[] copy = number << Page.SHIFT < data.length() ? data.copyPage(number, buffer) : PagedVolume.ZERO_PAGE;
         // What is asked of the table afterwards must not be older than the copy
         VarHandle.acquireFence();
         return copy != null && PageChecksum.isOf(copy, PageTable.checksum(seal)) ? copy : null;

@@ -141,7 +141,7 @@ public final class Pin {
         if (place == ABSENT) {
             return null;
         }
-        byte[] page = side.copyPage((int) place - 1);
+        byte[] page = side.copyPage((int) place - 1, new byte[Page.SIZE]);
         if (page == null || !PageChecksum.isOf(page, (int) (place >>> Integer.SIZE))) {
             broken = new IOException("its copy of an overwritten page is damaged");
             requireWhole();

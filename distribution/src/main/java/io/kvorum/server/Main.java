@@ -19,6 +19,7 @@ import io.kvorum.server.logging.ProcessLogging;
 import io.kvorum.server.peers.FounderBarrier;
 import io.kvorum.server.peers.RemovedMemberException;
 import io.kvorum.server.plugin.InstalledPlugins;
+import io.kvorum.server.runtime.MemberLoad;
 import io.kvorum.server.runtime.OldGeneration;
 import io.kvorum.server.runtime.ProcessMetrics;
 import io.kvorum.server.runtime.SystemClock;
@@ -191,7 +192,7 @@ public final class Main {
         ProcessEnd end = new ProcessEnd(systemd);
         CountDownLatch started = new CountDownLatch(1);
         OldGeneration.lookAfter(
-                started, () -> supervisor.member().map(Node::busyNanoseconds).orElse(0L));
+                started, () -> supervisor.member().map(Node::load).orElse(MemberLoad.NONE));
         start(supervisor, configuration, systemd, () -> end.closeOnSignal(supervisor::member));
         started.countDown();
         try {

@@ -9,6 +9,7 @@ import io.kvorum.server.clients.ClientPort;
 import io.kvorum.server.clients.ServedAddress;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.directory.NodeIdentity;
+import io.kvorum.server.runtime.MemberLoad;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.SystemClock;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
@@ -68,6 +69,11 @@ public final class Node implements AutoCloseable {
     /** How long it has worked for calls of clients since the start. */
     public long busyNanoseconds() {
         return runtime.busyNanoseconds();
+    }
+
+    /** Samples the member's load. Any thread. */
+    public MemberLoad load() {
+        return runtime.load();
     }
 
     /** Whether it has begun to stop. */

@@ -35,8 +35,11 @@ final class MeterFamily {
 
     long total() {
         return meters.values().stream()
-                .mapToLong(meter ->
-                        meter instanceof AddingCounter counter ? counter.sum().sum() : 0)
+                .mapToLong(meter -> meter instanceof AddingCounter counter
+                        ? counter.sum().sum()
+                        : meter instanceof Reading gauge
+                                ? (long) gauge.value().get().orElse(0)
+                                : 0)
                 .sum();
     }
 

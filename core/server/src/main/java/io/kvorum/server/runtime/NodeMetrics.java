@@ -76,7 +76,7 @@ final class NodeMetrics implements Metrics {
         families.values().forEach(family -> family.remove(labelValue));
     }
 
-    /** The sum of a counter over all its labels; 0 if it is not registered. */
+    /** The sum of a counter or a gauge over all its labels; 0 if it is not registered. */
     long total(String name) {
         MeterFamily family = families.get(name);
         return family == null ? 0 : family.total();

@@ -5,7 +5,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Requests full collections from the serial collector. Java 17 collects the old generation before it enlarges it, but Java 25 first
@@ -28,40 +28,25 @@ public final class OldGeneration {
     /** Above this size, clients and other members notice the pause. */
     private static final long LARGE_BYTES = 256L << 20;
 
-    /** A member is idle if it is busy for less than this share of an interval. */
-    private static final double IDLE_SHARE = 0.05;
+    /** The state shrinks this much per interval while some thousand leases expire each second. */
+    private static final long FALLING_BYTES = 1L << 20;
 
-    /** Longer than the warm-up, so that the collection frees its memory too. */
-    private static final int IDLE_INTERVALS = 12;
-
-    /** The collection repeats, because light load and a long warm-up count as idle but enlarge the heap again. */
-    private static final int REPEAT_INTERVALS = 120;
-
-    /** Above this size, shrinking the heap of an idle member is not worth the pause. */
-    private static final long SHRINKABLE_BYTES_MAX = 64L << 20;
-
-    private final LongSupplier busyNanoseconds;
-    private long previousBusyNanoseconds;
-    private long idleIntervals;
-
-    /** @param busyNanoseconds the total time that the member has spent on client requests */
-    OldGeneration(LongSupplier busyNanoseconds) {
-        this.busyNanoseconds = busyNanoseconds;
-    }
+    private final HeapShrinking shrinking = new HeapShrinking();
+    private long previousStateBytes;
 
     /** Like {@link #lookAfter}, for a command that works until it exits. */
     public static void lookAfterBusyProcess() {
-        lookAfter(new CountDownLatch(0), System::nanoTime);
+        lookAfter(new CountDownLatch(0), () -> new MemberLoad(System.nanoTime(), 0));
     }
 
     /** Checks the old generation once a second, from when the member has started or is slow to start. Returns at once. */
-    public static void lookAfter(CountDownLatch started, LongSupplier busyNanoseconds) {
-        Thread thread = new Thread(() -> new OldGeneration(busyNanoseconds).run(started), "kvorum-heap");
+    public static void lookAfter(CountDownLatch started, Supplier<MemberLoad> load) {
+        Thread thread = new Thread(() -> new OldGeneration().run(started, load), "kvorum-heap");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void run(CountDownLatch started) {
+    private void run(CountDownLatch started, Supplier<MemberLoad> load) {
         try {
             started.await(SLOW_START_MILLISECONDS, TimeUnit.MILLISECONDS);
             // Loading the management beans would delay the first requests.
@@ -70,11 +55,7 @@ public final class OldGeneration {
                     .filter(candidate -> candidate.getName().equals(POOL))
                     .findFirst();
             while (pool.isPresent()) {
-                if (isDue(
-                        pool.get().getCollectionUsage().getUsed(),
-                        pool.get().getUsage().getUsed())) {
-                    System.gc();
-                }
+                check(pool.get(), load.get());
                 TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLISECONDS);
             }
         } catch (InterruptedException interrupted) {
@@ -82,22 +63,27 @@ public final class OldGeneration {
         }
     }
 
+    private void check(MemoryPoolMXBean pool, MemberLoad load) {
+        long kept = pool.getCollectionUsage().getUsed();
+        if (shrinking.isDue(load.requests(), kept, pool.getUsage().getCommitted())) {
+            HeapShrinking.collect();
+            shrinking.onShrunk(pool.getUsage().getCommitted());
+        } else if (isDue(kept, pool.getUsage().getUsed(), load.stateBytes())) {
+            System.gc();
+        }
+    }
+
     /**
-     * Whether to collect now: a large heap when it has doubled, a small one when it has grown by half, and a very small one also every
-     * two minutes while the member is idle. Called once per interval.
+     * Whether to collect now: a large heap when it has doubled, and a small one when it has grown by half. The pause is in proportion to
+     * the live data, so the collection waits while the state is shrinking fast. Called once per interval.
      *
      * @param kept bytes in the old generation after its last collection; 0 before the first
      * @param used bytes in it now
+     * @param stateBytes the estimated size of the member's state
      */
-    boolean isDue(long kept, long used) {
-        long busy = busyNanoseconds.getAsLong();
-        boolean idle =
-                busy - previousBusyNanoseconds < IDLE_SHARE * TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLISECONDS);
-        idleIntervals = idle ? idleIntervals + 1 : 0;
-        previousBusyNanoseconds = busy;
-
-        long growthMax = kept > LARGE_BYTES ? kept : Math.max(GROWTH_BYTES_MIN, kept / 2);
-        return used - kept > growthMax
-                || (idleIntervals % REPEAT_INTERVALS == IDLE_INTERVALS && kept <= SHRINKABLE_BYTES_MAX);
+    boolean isDue(long kept, long used, long stateBytes) {
+        boolean falling = previousStateBytes - stateBytes > FALLING_BYTES;
+        previousStateBytes = stateBytes;
+        return !falling && used - kept > (kept > LARGE_BYTES ? kept : Math.max(GROWTH_BYTES_MIN, kept / 2));
     }
 }

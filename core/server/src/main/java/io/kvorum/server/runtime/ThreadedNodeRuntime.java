@@ -169,6 +169,11 @@ public final class ThreadedNodeRuntime implements NodeRuntime, AutoCloseable {
                 + metrics.total("grpc_server_msg_received_total") * TRANSPORT_NANOSECONDS_PER_REQUEST;
     }
 
+    /** Samples the member's load. Any thread. */
+    public MemberLoad load() {
+        return MemberLoad.of(metrics);
+    }
+
     /**
      * Makes it for its first lane. Until a thread has lanes of its own it is no host either: where no lane is one of a log, those
      * that calls pass keep their thread, and an algorithm may write its log there (WAL-1).

@@ -56,13 +56,10 @@ public final class Training {
     private static final int CALLS = 10_000;
 
     private static final int CALLS_BETWEEN = 200;
-    private static final int REPLICATED_CALLS = 500;
+    private static final int REPLICATED_CALLS = 2;
 
     /** Then there is a new one, as there will be when clients come. */
     private static final int CALLS_OF_CONNECTION = 1_000;
-
-    /** The first one that keeps what it has learnt of methods; older ones keep classes, for which one call is enough. */
-    private static final int JAVA_WITH_PROFILES = 25;
 
     private static final int KEYS = 1_000;
     private static final long LEASE = 7;
@@ -87,12 +84,11 @@ public final class Training {
      * @param endpoints of one member, by {@code http} or {@code https}; nobody asks for certificates
      */
     public static void run(List<URI> endpoints) throws IOException, GeneralSecurityException {
-        int count = keepsProfiles() ? CALLS : 0;
         for (URI endpoint : endpoints) {
             if (endpoint.getScheme().equals("https")) {
-                callSecurely(endpoint, count);
+                callSecurely(endpoint);
             } else {
-                call(endpoint, count, () -> true);
+                call(endpoint, 0, () -> true);
             }
         }
     }
@@ -125,14 +121,14 @@ public final class Training {
         }
     }
 
-    private static void callSecurely(URI endpoint, int count) throws IOException, GeneralSecurityException {
+    private static void callSecurely(URI endpoint) throws IOException, GeneralSecurityException {
         SocketFactory sockets = trustingEverybody();
         getPages(sockets, endpoint);
         try (SSLSocket socket = (SSLSocket) connect(sockets, endpoint)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);
-            frequent(new GrpcSocket(socket), Math.max(CALLS_BETWEEN, count / 5));
+            frequent(new GrpcSocket(socket), CALLS_BETWEEN);
         }
     }
 
@@ -147,18 +143,13 @@ public final class Training {
 
     /** Writes and reads one at a time, so that each call makes the members of a cluster exchange messages. */
     public static void replicate(URI endpoint) throws IOException {
-        int count = keepsProfiles() ? REPLICATED_CALLS : 2;
         try (GrpcSocket calls = open(endpoint)) {
-            for (int number = 0; number < count; number++) {
+            for (int number = 0; number < REPLICATED_CALLS; number++) {
                 calls.call("etcdserverpb.KV/Put", put(number));
                 calls.call("etcdserverpb.KV/Range", range(number).build());
             }
             frequent(calls, CALLS_BETWEEN);
         }
-    }
-
-    private static boolean keepsProfiles() {
-        return Runtime.version().feature() >= JAVA_WITH_PROFILES;
     }
 
     private static GrpcSocket open(URI endpoint) throws IOException {

@@ -13,6 +13,7 @@ import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.export.Exports;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.spi.Bytes;
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.export.ExportPosition;
@@ -34,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the engine guarantees to an exporter. */
 @Tag("slow")
@@ -105,6 +109,54 @@ class ExportsTest {
                         new KeyChange(Bytes.utf8("b"), Bytes.utf8("1"), 3, 3, 1, 0),
                         new KeyChange(Bytes.utf8("a"), Bytes.EMPTY, 3, 0, 0, 0));
         assertThat(exporter.keys()).containsExactly("a", "b", "a");
+    }
+
+    @Test
+    void aNullBatchIntervalFailsTheStartup() {
+        exporter = new RecordingExporter(null);
+
+        assertThatThrownBy(() -> {
+                    start();
+                    put("a");
+                    assertThat(world.node(1).runtime().halted()).isNull();
+                })
+                .isInstanceOf(ComponentException.class)
+                .hasMessageContaining("the exporter \"test\" returned null from batchInterval()");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {Long.MIN_VALUE, -1, Long.MAX_VALUE})
+    void anyBatchIntervalIsUsable(long seconds) {
+        exporter = new RecordingExporter(Duration.ofSeconds(seconds));
+        start();
+        put("a");
+        keys.put("full batch", "x".repeat(HISTORY_BYTES / 4));
+        world.run(A_WHILE);
+
+        assertThat(world.node(1).runtime().halted()).isNull();
+        assertThat(exporter.keys()).containsExactly("a", "full batch");
+    }
+
+    @Test
+    void invalidPositionsFailOnlyTheSession() {
+        start();
+        List<?> wrongType = List.of("17");
+        @SuppressWarnings("unchecked") // as an exporter's own deserialization may return it
+        List<ExportPosition> polluted = (List<ExportPosition>) wrongType;
+        for (List<ExportPosition> invalid : Arrays.asList(null, Arrays.asList((ExportPosition) null), polluted)) {
+            long failures = count("failures");
+            exporter.onStart = usual -> invalid;
+            exporter.session().fail(new IOException("the session ends as planned"));
+            world.run(Duration.ofSeconds(25));
+
+            assertThat(world.node(1).runtime().halted()).isNull();
+            assertThat(count("failures")).isGreaterThan(failures + 1);
+        }
+        exporter.onStart = usual -> usual;
+        world.run(Duration.ofSeconds(10));
+        put("a");
+
+        assertThat(exporter.keys()).containsExactly("a");
     }
 
     @Test
@@ -353,7 +405,7 @@ class ExportsTest {
     }
 
     private void restartSession(ExportPosition... positions) {
-        exporter.ownPositions = Optional.of(List.of(positions));
+        exporter.onStart = usual -> List.of(positions);
         exporter.session().fail(new IOException("restart"));
         world.run(A_WHILE);
     }

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Records what it gets and leaves its snapshots open. All members of a test share one, like a destination. */
 final class RecordingExporter implements Exporter {
@@ -18,7 +18,7 @@ final class RecordingExporter implements Exporter {
     final List<ExportedEntry> entries = new ArrayList<>();
     final List<ExportSnapshot> snapshots = new ArrayList<>();
     final List<ExportPosition> resumed = new ArrayList<>();
-    Optional<List<ExportPosition>> ownPositions = Optional.empty();
+    UnaryOperator<List<ExportPosition>> onStart = usual -> usual;
     boolean failing;
     boolean acknowledging = true;
     int batches;
@@ -57,7 +57,7 @@ final class RecordingExporter implements Exporter {
     public List<ExportPosition> start(ExportSession session) throws IOException {
         sessions.add(session);
         requireAvailable();
-        return ownPositions.orElse(session.acknowledged().stream().toList());
+        return onStart.apply(session.acknowledged().stream().toList());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kvorum.server.wiring;
 
+import io.kvorum.spi.ComponentException;
 import com.google.inject.Injector;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.export.ExportSettings;
@@ -61,6 +62,10 @@ final class MemberExporters {
         for (Part part : configuration.parts().of(Port.EXPORTER)) {
             Exporter exporter =
                     part.call(() -> ((ExporterFactory) part.factory()).create(configuration.of(part), context));
+            if (exporter == null) {
+                throw new ComponentException("the factory of the exporter \"" + part.name()
+                        + "\" returned null from create(); fix or remove the plug-in " + part.origin());
+            }
             exporters.put(part.name(), resources.opened("exporter " + part.name(), exporter));
         }
         if (exporters.isEmpty()) {

@@ -3,6 +3,9 @@ package io.kvorum.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kvorum.spi.export.ExporterFactory;
+import io.kvorum.spi.export.ExporterContext;
+import io.kvorum.spi.export.Exporter;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.Bytes;
@@ -37,11 +40,44 @@ final class FailedStartTest {
         assertThat(closings).hasValue(1);
     }
 
+    @Test
+    void anExporterFactoryThatReturnsNullIsNamed() {
+        assertThatThrownBy(() -> member(true)
+                        .plugin(new NullExporterPlugin())
+                        .setting("exporters", "unfinished")
+                        .start())
+                .hasMessageContaining("the factory of the exporter \"unfinished\" returned null from create()");
+
+        assertThat(closings).hasValue(1);
+    }
+
     private Kvorum.Builder member(boolean isReadable) {
         return Kvorum.embedded()
                 .inMemory()
                 .plugin(new CountingPlugin(isReadable, closings))
                 .setting("storage", "counting");
+    }
+
+    private record NullExporterPlugin() implements KvorumPlugin, ExporterFactory {
+        @Override
+        public String name() {
+            return "unfinished";
+        }
+
+        @Override
+        public int spiVersion() {
+            return SpiVersion.CURRENT;
+        }
+
+        @Override
+        public List<ExporterFactory> exporterFactories() {
+            return List.of(this);
+        }
+
+        @Override
+        public Exporter create(Config config, ExporterContext context) {
+            return null;
+        }
     }
 
     private record CountingPlugin(boolean isReadable, AtomicInteger closings) implements KvorumPlugin, StorageFactory {

@@ -44,7 +44,7 @@ public interface Exporter extends AutoCloseable {
 
     /**
      * How long the server collects entries between the start of one call to {@link #export} and the next call. A full batch does not wait.
-     * The server reads this value once.
+     * The server reads this value once, at startup, and does not start if it is null. A negative value counts as zero.
      */
     default Duration batchInterval() {
         return Duration.ofMillis(10);

@@ -92,7 +92,7 @@ final class ExporterDriver {
         this.calls =
                 new ExporterLane(exporter, shared.runtime().lane("exporter-" + name, 16, LaneKind.WAITING), wakeUp);
         this.meters = new ExporterMeters(shared.runtime(), name, this::hasSession);
-        this.batchInterval = exporter.batchInterval();
+        this.batchInterval = ExporterResults.batchInterval(name, exporter);
         this.batchBytes = Math.min(BATCH_BYTES, historyBytes / 4);
     }
 
@@ -198,7 +198,7 @@ final class ExporterDriver {
         session = started;
         phase = Phase.STARTING;
         knownAtStart = acknowledged;
-        calls.submit(exporter -> candidates = List.copyOf(exporter.start(started)), started::fail);
+        calls.submit(exporter -> candidates = ExporterResults.positions(exporter.start(started)), started::fail);
     }
 
     /** Decides where a session begins. */

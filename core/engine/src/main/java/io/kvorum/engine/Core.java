@@ -92,7 +92,7 @@ final class Core {
         this.leases = new LeaseTable<>(runtime.metrics(), leaseClock);
         this.tokens = new TokenTable(config.authentication().tokens(), runtime.clock());
         this.state = new ReplicatedState(
-                new MeasuredStorage(ReplicatedState.marked(storage, extraParts), runtime),
+                ReplicatedState.marked(storage, extraParts),
                 new StateContext(
                         runtime.metrics(),
                         this::header,

@@ -53,8 +53,6 @@ import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
 import io.kvorum.state.command.Operation;
-import io.kvorum.state.deferred.DeferringStorage;
-import io.kvorum.state.deferred.WriteBehindStorage;
 import io.kvorum.state.part.ReplicatedPart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -213,21 +211,14 @@ public final class Engine {
     }
 
     /**
-     * Lets consensus deliver entries before this member's log has synced them. At most once, before {@link #start}.
+     * Lets consensus deliver entries before this member's log has synced them, and keeps the apply lane running while the storage waits
+     * for disk space. At most once, before {@link #start}.
      *
-     * @param storage the constructor's storage, or one that it decorates
+     * @param stack whose top is the constructor's storage, or is decorated by it
      */
-    public void allowApplyingAhead(DeferringStorage storage) {
-        applier.allowApplyingAhead(storage);
-    }
-
-    /**
-     * Keeps the apply lane running while the storage waits for disk space. At most once, before {@link #start}.
-     *
-     * @param storage the constructor's storage, or one that it decorates
-     */
-    public void allowWritingBehind(WriteBehindStorage storage) {
-        applier.allowWritingBehind(storage);
+    public void useStorageStack(StorageStack stack) {
+        applier.allowApplyingAhead(stack.deferring);
+        applier.allowWritingBehind(stack.writeBehind);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.kvorum.engine.config.Reconfiguration;
 import io.kvorum.engine.config.SnapshotLoading;
 import io.kvorum.engine.config.Timing;
 import io.kvorum.engine.config.Upkeep;
+import io.kvorum.engine.timing.TimedStorage;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.Member;
@@ -164,7 +165,7 @@ final class EngineWorld {
         Engine engine = new Engine(
                 settings.apply(config(id)),
                 runtime,
-                storage,
+                new TimedStorage(storage, runtime),
                 new SnapshotLoading(false, () -> usableDiskBytes.applyAsLong(storage)),
                 peers,
                 further,

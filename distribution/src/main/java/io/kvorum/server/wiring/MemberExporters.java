@@ -1,6 +1,5 @@
 package io.kvorum.server.wiring;
 
-import io.kvorum.spi.ComponentException;
 import com.google.inject.Injector;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.export.ExportSettings;
@@ -13,6 +12,7 @@ import io.kvorum.server.plugin.Part;
 import io.kvorum.server.plugin.Port;
 import io.kvorum.server.runtime.OpenResources;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
+import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.ServiceLookup;
 import io.kvorum.spi.export.Exporter;

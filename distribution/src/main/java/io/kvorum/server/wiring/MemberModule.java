@@ -6,9 +6,9 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.internal.ProviderMethodsModule;
 import io.kvorum.engine.Engine;
+import io.kvorum.engine.StorageStack;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.origin.OwnHistory;
-import io.kvorum.engine.timing.TimedStorage;
 import io.kvorum.server.bootstrap.Birth;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.RequestSizes;
@@ -33,8 +33,6 @@ import io.kvorum.spi.runtime.NodeRuntime;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageFactory;
 import io.kvorum.spi.volume.Volumes;
-import io.kvorum.state.deferred.DeferringStorage;
-import io.kvorum.state.deferred.WriteBehindStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -82,15 +80,15 @@ final class MemberModule extends AbstractModule {
 
     @Provides
     @Singleton
-    FlushTrackingStorage flushTrackingStorage(WriteBehindStorage behind) {
-        FlushTrackingStorage storage = new FlushTrackingStorage(behind);
+    FlushTrackingStorage flushTrackingStorage(StorageStack stack) {
+        FlushTrackingStorage storage = new FlushTrackingStorage(stack.top());
         resources.opened("storage " + configuration.parts().storage().name(), storage::closeIfUnassigned);
         return storage;
     }
 
     @Provides
     @Singleton
-    WriteBehindStorage writeBehindStorage(DataDirectory directory, NodeRuntime runtime) {
+    StorageStack storageStack(DataDirectory directory, NodeRuntime runtime) {
         Part part = configuration.parts().storage();
         StorageFactory factory = (StorageFactory) part.factory();
         Path files = directory.of("storage");
@@ -101,13 +99,10 @@ final class MemberModule extends AbstractModule {
                 Engine.keyspaces(),
                 RequestSizes.commandBytes(configuration.get(MemberSettings.MAX_REQUEST_BYTES)));
         StorageBackend plugin = part.call(() -> factory.create(configuration.of(part), context));
-        return new WriteBehindStorage(new TimedStorage(plugin, runtime), appliedAheadBytes() / 4);
-    }
-
-    private long appliedAheadBytes() {
-        return Math.min(
+        long appliedAheadBytes = Math.min(
                 APPLIED_AHEAD_BYTES_MAX,
                 PartSettings.heapBytes(configuration.get(PartSettings.MEMORY_BUDGET_BYTES)) / 32);
+        return new StorageStack(plugin, runtime, appliedAheadBytes, appliedAheadBytes / 4);
     }
 
     @Provides
@@ -132,7 +127,7 @@ final class MemberModule extends AbstractModule {
             ConsensusParts consensus,
             NodeIdentity identity,
             StorageBackend storage,
-            WriteBehindStorage behind,
+            StorageStack stack,
             PeerTransport peers,
             OwnHistory history,
             DataDirectory directory) {
@@ -140,17 +135,15 @@ final class MemberModule extends AbstractModule {
         Optional<Checkpointing> checkpointing = interval > 0 && storage.limits().durable()
                 ? Optional.of(new Checkpointing(directory.checkpoint(), directory.receivedCheckpoint(), interval))
                 : Optional.empty();
-        DeferringStorage deferring = new DeferringStorage(storage, appliedAheadBytes());
         Engine engine = new Engine(
                 EngineSettings.of(configuration, identity),
                 runtime,
-                deferring,
+                storage,
                 SnapshotSpace.open(directory),
                 peers,
                 List.of(),
                 checkpointing);
-        engine.allowApplyingAhead(deferring);
-        engine.allowWritingBehind(behind);
+        engine.useStorageStack(stack);
         Consumer<Membership> listeners = new DroppedMembers(
                         identity.memberId(), id -> runtime.removeMetrics(id.toString()))
                 .andThen(history::onMembership);

@@ -3,15 +3,15 @@ package io.kvorum.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kvorum.spi.export.ExporterFactory;
-import io.kvorum.spi.export.ExporterContext;
-import io.kvorum.spi.export.Exporter;
 import io.kvorum.memory.MemoryPlugin;
 import io.kvorum.server.Kvorum;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.SpiVersion;
 import io.kvorum.spi.config.Config;
+import io.kvorum.spi.export.Exporter;
+import io.kvorum.spi.export.ExporterContext;
+import io.kvorum.spi.export.ExporterFactory;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageContext;

@@ -2,6 +2,7 @@ package io.kvorum.simulation.node;
 
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.Engine;
+import io.kvorum.engine.StorageStack;
 import io.kvorum.engine.config.Authentication;
 import io.kvorum.engine.config.Checkpointing;
 import io.kvorum.engine.config.CompactionPace;
@@ -17,7 +18,6 @@ import io.kvorum.engine.config.Upkeep;
 import io.kvorum.engine.export.ExportSettings;
 import io.kvorum.engine.origin.OriginGate;
 import io.kvorum.engine.origin.OwnHistory;
-import io.kvorum.engine.timing.TimedStorage;
 import io.kvorum.engine.timing.TimedWalOpener;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.config.Config;
@@ -40,8 +40,6 @@ import io.kvorum.spi.volume.Volume;
 import io.kvorum.spi.wal.WalContext;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WalOpener;
-import io.kvorum.state.deferred.DeferringStorage;
-import io.kvorum.state.deferred.WriteBehindStorage;
 import io.kvorum.state.mvcc.CheckpointFile;
 import io.kvorum.state.mvcc.CheckpointFiles;
 import io.kvorum.tck.FixedPeerContext;
@@ -422,9 +420,8 @@ public final class SimulatedNode {
     private void startParts(Bootstrap bootstrap) {
         StorageFactory storageFactory = parts.storage().apply(disk);
         StorageBackend plugin = storageFactory.create(Config.defaults(storageFactory.configKeys()), storageContext());
-        WriteBehindStorage behind = new WriteBehindStorage(new TimedStorage(plugin, runtime), APPLIED_AHEAD_BYTES);
-        DeferringStorage deferring = new DeferringStorage(behind, APPLIED_AHEAD_BYTES);
-        storage = watch.watch(id, deferring);
+        StorageStack stack = new StorageStack(plugin, runtime, APPLIED_AHEAD_BYTES, APPLIED_AHEAD_BYTES);
+        storage = watch.watch(id, stack.top());
         WalFactory walFactory = parts.wal().apply(disk);
         WalOpener wal = watch.watch(
                 id,
@@ -445,8 +442,7 @@ public final class SimulatedNode {
                 peers,
                 List.of(),
                 Optional.of(new Checkpointing(checkpoint, CheckpointFiles.inMemory(), CHECKPOINT_BYTES)));
-        engine.allowApplyingAhead(deferring);
-        engine.allowWritingBehind(behind);
+        engine.useStorageStack(stack);
         engine.onMembership(history::onMembership);
         consensus = watch.watch(
                 id,

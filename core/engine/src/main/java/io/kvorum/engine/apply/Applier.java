@@ -142,7 +142,7 @@ public final class Applier implements ReplicatedStateMachine {
         return new CheckpointRunner(settings, runtime, lane, slowLane, state, durability);
     }
 
-    /** See {@link io.kvorum.engine.Engine#allowApplyingAhead}. */
+    /** See {@link io.kvorum.engine.Engine#useStorageStack}. */
     public void allowApplyingAhead(DeferringStorage storage) {
         deferred = storage;
         durability.use(storage);
@@ -153,7 +153,7 @@ public final class Applier implements ReplicatedStateMachine {
                         storage::bytes);
     }
 
-    /** See {@link io.kvorum.engine.Engine#allowWritingBehind}. */
+    /** See {@link io.kvorum.engine.Engine#useStorageStack}. */
     public void allowWritingBehind(WriteBehindStorage storage) {
         storage.queueWhile(space::lacksDiskSpace, new BackgroundWriter(runtime, storage)::wakeUp);
         storageIsBackedUp = storage::isBackedUp;

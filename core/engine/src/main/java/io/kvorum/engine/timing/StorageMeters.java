@@ -1,8 +1,10 @@
 package io.kvorum.engine.timing;
 
+import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** The metrics of a storage, one set for each method. */
+/** The metrics of a storage: one set for each method, and etcd's metrics of its backend. */
 final class StorageMeters {
     final DataMeter apply;
     final CallTimer flush;
@@ -23,6 +25,10 @@ final class StorageMeters {
     final CallTimer imageLoad;
     final CallTimer defragment;
     final CallTimer stats;
+    final CallTimer snapshotLifetime;
+    final CallTimer etcdDefragment;
+    final AtomicInteger openSnapshots = new AtomicInteger();
+    final AtomicInteger defragmenting = new AtomicInteger();
 
     StorageMeters(NodeRuntime runtime) {
         apply = data(runtime, "apply");
@@ -44,6 +50,28 @@ final class StorageMeters {
         imageLoad = timer(runtime, "image_load");
         defragment = timer(runtime, "defragment");
         stats = timer(runtime, "stats");
+
+        Metrics metrics = runtime.metrics();
+        snapshotLifetime = new CallTimer(
+                runtime.clock(),
+                metrics.histogram(
+                        "etcd_disk_backend_snapshot_duration_seconds",
+                        "Time for which a storage snapshot stayed open.",
+                        Metrics.doublingBuckets(0.01, 17)));
+        etcdDefragment = new CallTimer(
+                runtime.clock(),
+                metrics.histogram(
+                        "etcd_disk_backend_defrag_duration_seconds",
+                        "Time to defragment the storage.",
+                        Metrics.doublingBuckets(0.1, 13)));
+        metrics.gauge(
+                "etcd_disk_defrag_inflight",
+                "1 while the storage is being defragmented, 0 otherwise.",
+                () -> Math.min(1, defragmenting.get()));
+        metrics.gauge(
+                "etcd_mvcc_db_open_read_transactions",
+                "Storage cursors and snapshots that are open.",
+                () -> scans.openCursors() + openSnapshots.get());
     }
 
     private static CallTimer timer(NodeRuntime runtime, String method) {

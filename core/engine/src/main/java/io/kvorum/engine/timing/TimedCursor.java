@@ -16,7 +16,7 @@ final class TimedCursor implements RowCursor {
     private static final int STRIDE = 13;
 
     private final RowCursor cursor;
-    private final DataMeter meter;
+    private final Scans scans;
     private final CallTimer timer;
     private int untilSample;
     private long nanoseconds;
@@ -34,19 +34,24 @@ final class TimedCursor implements RowCursor {
     static final class Scans {
         private final DataMeter meter;
         private final AtomicInteger opened = new AtomicInteger();
+        private final AtomicInteger openCursors = new AtomicInteger();
 
         Scans(DataMeter meter) {
             this.meter = meter;
         }
 
         RowCursor open(Supplier<RowCursor> scan) {
-            return new TimedCursor(scan, meter, Math.floorMod(opened.getAndIncrement(), STRIDE));
+            return new TimedCursor(scan, this, Math.floorMod(opened.getAndIncrement(), STRIDE));
+        }
+
+        int openCursors() {
+            return openCursors.get();
         }
     }
 
-    private TimedCursor(Supplier<RowCursor> scan, DataMeter meter, int untilSample) {
-        this.meter = meter;
-        this.timer = meter.timer();
+    private TimedCursor(Supplier<RowCursor> scan, Scans scans, int untilSample) {
+        this.scans = scans;
+        this.timer = scans.meter.timer();
         this.untilSample = untilSample;
         long begun = timer.now();
         try {
@@ -56,6 +61,7 @@ final class TimedCursor implements RowCursor {
             throw failure;
         }
         nanoseconds = timer.now() - begun;
+        scans.openCursors.incrementAndGet();
     }
 
     @Override
@@ -116,7 +122,8 @@ final class TimedCursor implements RowCursor {
             if (!closed) {
                 closed = true;
                 timer.add(nanoseconds + timer.now() - begun);
-                meter.count(rows, bytes);
+                scans.meter.count(rows, bytes);
+                scans.openCursors.decrementAndGet();
             }
         }
     }

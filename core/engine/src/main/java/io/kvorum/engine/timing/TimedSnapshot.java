@@ -5,10 +5,23 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageSnapshot;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the calls to a snapshot of a storage. */
-record TimedSnapshot(StorageSnapshot snapshot, StorageMeters meters) implements StorageSnapshot {
+/** Measures the calls to a snapshot of a storage, and how long it stays open. */
+final class TimedSnapshot implements StorageSnapshot {
+    private final StorageSnapshot snapshot;
+    private final StorageMeters meters;
+    private final long opened;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    TimedSnapshot(StorageSnapshot snapshot, StorageMeters meters) {
+        this.snapshot = snapshot;
+        this.meters = meters;
+        this.opened = meters.snapshotLifetime.now();
+        meters.openSnapshots.incrementAndGet();
+    }
+
     @Override
     public @Nullable Bytes get(Keyspace keyspace, Bytes key) {
         return TimedStorage.get(snapshot, keyspace, key, meters.snapshotGet);
@@ -26,6 +39,10 @@ record TimedSnapshot(StorageSnapshot snapshot, StorageMeters meters) implements 
 
     @Override
     public void close() {
+        if (closed.compareAndSet(false, true)) {
+            meters.openSnapshots.decrementAndGet();
+            meters.snapshotLifetime.end(opened);
+        }
         meters.snapshotClose.run(snapshot::close);
     }
 }

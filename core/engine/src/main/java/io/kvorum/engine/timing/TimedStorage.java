@@ -11,12 +11,14 @@ import io.kvorum.spi.storage.RowVisitor;
 import io.kvorum.spi.storage.SortedRows;
 import io.kvorum.spi.storage.StorageBackend;
 import io.kvorum.spi.storage.StorageDecorator;
+import io.kvorum.spi.storage.StorageException;
 import io.kvorum.spi.storage.StorageImages;
 import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.StorageStats;
 import io.kvorum.spi.storage.WriteBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +105,23 @@ public final class TimedStorage extends StorageDecorator {
 
     @Override
     public CompletionStage<Void> defragment() {
-        return meters.defragment.untilComplete(backend::defragment);
+        long begun = meters.defragment.now();
+        meters.defragmenting.incrementAndGet();
+        // A dependent stage, so that the metrics are up to date when the client gets its response.
+        return startDefragmentation().whenComplete((nothing, failure) -> {
+            meters.defragmenting.decrementAndGet();
+            meters.defragment.end(begun);
+            meters.etcdDefragment.end(begun);
+        });
+    }
+
+    /** A storage that has failed throws at once, before its member has stopped. The client gets that error like any other. */
+    private CompletionStage<Void> startDefragmentation() {
+        try {
+            return backend.defragment();
+        } catch (StorageException failed) {
+            return CompletableFuture.failedFuture(failed);
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.kvorum.spi.storage.KeyRange;
 import io.kvorum.spi.storage.Keyspace;
 import io.kvorum.spi.storage.RowCursor;
 import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.spi.storage.StorageSnapshot;
 import io.kvorum.spi.storage.WriteBatch;
 import io.kvorum.spi.wal.WalFactory;
 import io.kvorum.spi.wal.WriteAheadLog;
@@ -103,6 +104,27 @@ final class AttributionTest {
         }
     }
 
+    @Test
+    void cursorsAndSnapshotsCountAsOpenUntilTheyAreFirstClosed() {
+        StorageBackend storage = new TimedStorage(memory(), simulated);
+        RowCursor cursor = storage.scan(ROWS, KeyRange.ALL, false, 1);
+        StorageSnapshot snapshot = storage.snapshot();
+        RowCursor inSnapshot = snapshot.scan(ROWS, KeyRange.ALL, false, 1);
+        assertThat(simulated.metrics().gauge("etcd_mvcc_db_open_read_transactions"))
+                .isEqualTo(2);
+
+        for (int i = 0; i < 2; i++) {
+            inSnapshot.close();
+            snapshot.close();
+            cursor.close();
+        }
+
+        assertThat(simulated.metrics().gauge("etcd_mvcc_db_open_read_transactions"))
+                .isZero();
+        assertThat(simulated.metrics().count("etcd_disk_backend_snapshot_duration_seconds"))
+                .isEqualTo(1);
+    }
+
     @ParameterizedTest
     @CsvSource({"append, append", "sync, sync", "read, read", "releaseBefore, release_before"})
     void aDelayInTheLogIsAttributedToItsMethodOnly(String method, String label) {
@@ -153,13 +175,16 @@ final class AttributionTest {
     }
 
     private StorageBackend storage() {
-        StorageBackend memory = new MemoryPlugin()
+        return new TimedStorage(delayed(StorageBackend.class, memory()), runtime);
+    }
+
+    private StorageBackend memory() {
+        return new MemoryPlugin()
                 .storageFactories()
                 .get(0)
                 .create(
                         Config.defaults(List.of()),
                         new FixedStorageContext(simulated, Path.of("storage"), List.of(ROWS), 100));
-        return new TimedStorage(delayed(StorageBackend.class, memory), runtime);
     }
 
     /** Delays {@link #slowMethod}, in cursors too. A flush completes 10 ms after it returns. */

@@ -1,0 +1,32 @@
+package io.kvorum.engine;
+
+import io.kvorum.engine.timing.TimedStorage;
+import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.storage.StorageBackend;
+import io.kvorum.state.deferred.DeferringStorage;
+import io.kvorum.state.deferred.WriteBehindStorage;
+
+/**
+ * The wrappers between an engine and its storage plug-in, in a server and in the simulation. A batch first waits for the log, then for
+ * disk space, and is measured last, so that the metrics show only the plug-in. Nothing waits before {@link Engine#useStorageStack}.
+ */
+public final class StorageStack {
+    final WriteBehindStorage writeBehind;
+    final DeferringStorage deferring;
+
+    /**
+     * Wraps a plug-in.
+     *
+     * @param appliedAheadBytes the memory for rows that wait for the log
+     * @param writeBehindBytes the memory for rows that wait for disk space
+     */
+    public StorageStack(StorageBackend plugin, NodeRuntime runtime, long appliedAheadBytes, long writeBehindBytes) {
+        writeBehind = new WriteBehindStorage(new TimedStorage(plugin, runtime), writeBehindBytes);
+        deferring = new DeferringStorage(writeBehind, appliedAheadBytes);
+    }
+
+    /** The outermost wrapper. Closing it closes the plug-in. */
+    public StorageBackend top() {
+        return deferring;
+    }
+}

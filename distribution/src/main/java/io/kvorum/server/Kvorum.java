@@ -3,7 +3,6 @@ package io.kvorum.server;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.client.ClientBuilder;
 import io.kvorum.client.EtcdClient;
-import io.kvorum.engine.lease.ControlledClock;
 import io.kvorum.server.config.Configuration;
 import io.kvorum.server.config.ConfigurationSources;
 import io.kvorum.server.config.ConfigurationSources.Request;

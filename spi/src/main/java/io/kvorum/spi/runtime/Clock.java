@@ -7,4 +7,14 @@ public interface Clock {
 
     /** Milliseconds since 1970; may jump in either direction. */
     long wallMilliseconds();
+
+    /**
+     * Whether a test moves this clock. Its jumps are then deliberate, so all of its time counts against leases, even if it looks like a pause
+     * of the process. The result never changes. A clock that wraps another one must pass this method on.
+     *
+     * @since 1.16
+     */
+    default boolean isControlled() {
+        return false;
+    }
 }

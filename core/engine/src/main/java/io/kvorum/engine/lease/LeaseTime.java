@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each scan for expired leases takes the path of a renewal, and an interval between two successes that is too long is a pause. The first
  * pause does not count, so that the renewals that waited through it succeed. Each one that follows without a normal interval in between
- * counts a little, so that leases still expire on a member that is always slow. A {@link ControlledClock} has no pauses.
+ * counts a little, so that leases still expire on a member that is always slow. A {@linkplain Clock#isControlled controlled clock} has no pauses.
  */
 final class LeaseTime {
     private static final long SCAN_NANOS = LeaseDeadlines.SCAN_INTERVAL.toNanos();
@@ -41,7 +41,7 @@ final class LeaseTime {
     }
 
     private long advance(long interval) {
-        if (clock instanceof ControlledClock) {
+        if (clock.isControlled()) {
             time = timeAtIntervalStart + interval;
         } else if (interval <= INTERVAL_NANOS_MAX || afterPause) {
             time = timeAtIntervalStart + Math.min(interval, INTERVAL_NANOS_MAX);

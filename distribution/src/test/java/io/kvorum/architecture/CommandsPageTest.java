@@ -1,18 +1,51 @@
 package io.kvorum.architecture;
 
-import io.kvorum.ctl.command.CommandsPage;
-import io.kvorum.utl.CommandsOnFilesPage;
+import io.kvorum.utl.Commands;
+import io.kvorum.ctl.command.Catalogue;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/commands.md} and {@code docs/kvorumutl.md} are what the commands say of themselves. */
 final class CommandsPageTest {
     @Test
     void thePageIsThatOfTheCommands() {
-        new GoldenFile("docs/commands.md").assertSame(CommandsPage.text());
+        new GoldenFile("docs/commands.md").assertSame(kvorumctlPage());
     }
 
     @Test
     void soIsThePageOfTheCommandsForFiles() {
-        new GoldenFile("docs/kvorumutl.md").assertSame(CommandsOnFilesPage.text());
+        new GoldenFile("docs/kvorumutl.md").assertSame(kvorumutlPage());
+    }
+
+    private static String kvorumctlPage() {
+        return CommandReference.of(
+                Catalogue.root(),
+                """
+                # kvorumctl
+
+                This is the reference for `kvorumctl`, the command-line client for Kvorum and etcd. When invoked through a link named `etcdctl`, it
+                behaves like etcdctl 3.7, so flags marked \u2020 and the commands `member leave`, `shell`, `top` and `undelete` are not available.
+                With `ETCDCTL_API=2` it offers the commands of etcd's v2 API.
+
+                """,
+                "Each global flag has an environment variable, such as `ETCDCTL_DIAL_TIMEOUT` for `--dial-timeout`.\n\n");
+    }
+
+    private static String kvorumutlPage() {
+        String page = CommandReference.of(Commands.of("kvorumutl"), """
+                # kvorumutl
+
+                `kvorumutl` works offline, on the data directories of stopped members and on snapshot files of Kvorum and etcd.
+                When invoked through a link named `etcdutl`, it behaves like etcdutl 3.7: the commands `archive`, `inspect`,
+                `promote` and `salvage`, and the flags marked †, are not available.
+
+                If a directory is in use, a command waits for `--timeout`, then fails and names the process. `snapshot status`,
+                `hashkv` and `inspect` write nothing.
+
+                A data directory is opened with the plug-ins that wrote it. If they are not in the installation's `plugins/`, pass
+                the server's `--plugin-dir`, or set `KVORUM_PLUGIN_DIR`, which also works for `etcdutl`.
+
+                """, "");
+        // Some commands are shared with kvorumctl, and their help texts name that program.
+        return page.replaceAll("kvorumctl(?! endpoint)", "kvorumutl");
     }
 }

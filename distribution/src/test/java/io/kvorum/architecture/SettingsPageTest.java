@@ -1,6 +1,5 @@
 package io.kvorum.architecture;
 
-import io.kvorum.server.config.SettingsPage;
 import io.kvorum.server.plugin.PluginLoader;
 import io.kvorum.server.plugin.PluginRegistry;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.kvorum.cli.manual;
+package io.kvorum.architecture;
 
 import io.kvorum.cli.Command;
 import io.kvorum.cli.Flag;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Generates the command reference from the commands' help texts. */
-public final class CommandReference {
+final class CommandReference {
     private static final String NAME = "kvorumctl";
 
     private CommandReference() {}
@@ -20,7 +20,7 @@ public final class CommandReference {
      * @param beginning heading and introduction
      * @param aboutFlags introduction to the global flags
      */
-    public static String of(Command root, String beginning, String aboutFlags) {
+    static String of(Command root, String beginning, String aboutFlags) {
         StringBuilder page = new StringBuilder(beginning);
         page.append("| command | purpose |\n|---|---|\n");
         for (Command command : root.commands()) {

@@ -1,4 +1,4 @@
-package io.kvorum.server.config;
+package io.kvorum.architecture;
 
 import io.kvorum.server.config.setting.Setting;
 import io.kvorum.server.config.setting.SettingGroup;
@@ -10,18 +10,18 @@ import io.kvorum.spi.config.ConfigKey;
 import java.util.List;
 
 /** The reference page of settings, made from the table that the server itself reads. Each setting stands there once. */
-public final class SettingsPage {
+final class SettingsPage {
     private static final String HEAD = "| flag | type | default | meaning |\n|---|---|---|---|\n";
 
     private final SettingTable table = SettingTable.create();
     private final PluginRegistry registry;
 
-    public SettingsPage(PluginRegistry registry) {
+    SettingsPage(PluginRegistry registry) {
         this.registry = registry;
     }
 
     /** The page in Markdown. */
-    public String markdown() {
+    String markdown() {
         StringBuilder page = new StringBuilder("""
                 # Settings
 

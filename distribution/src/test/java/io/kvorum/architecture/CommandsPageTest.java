@@ -1,7 +1,7 @@
 package io.kvorum.architecture;
 
-import io.kvorum.utl.Commands;
 import io.kvorum.ctl.command.Catalogue;
+import io.kvorum.utl.Commands;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/commands.md} and {@code docs/kvorumutl.md} are what the commands say of themselves. */

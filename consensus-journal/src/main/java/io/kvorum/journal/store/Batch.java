@@ -16,9 +16,4 @@ import io.kvorum.spi.Bytes;
  * @param previousToken in a batch that was read: the token of the preceding batch, even if that was released; 0 if unknown. Ignored by
  *     {@link Journal#append}
  */
-public record Batch(long epoch, long first, long last, Bytes content, long token, long previousToken) {
-    /** A batch without fencing tokens. */
-    public Batch(long epoch, long first, long last, Bytes content) {
-        this(epoch, first, last, content, 0, 0);
-    }
-}
+public record Batch(long epoch, long first, long last, Bytes content, long token, long previousToken) {}

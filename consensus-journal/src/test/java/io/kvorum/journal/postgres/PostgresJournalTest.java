@@ -73,7 +73,7 @@ final class PostgresJournalTest {
     }
 
     private static Batch batch(long epoch, long first, long last) {
-        return new Batch(epoch, first, last, Bytes.utf8(first + " to " + last));
+        return new Batch(epoch, first, last, Bytes.utf8(first + " to " + last), 0, 0);
     }
 
     @Test

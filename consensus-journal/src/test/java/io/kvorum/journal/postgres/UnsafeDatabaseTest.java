@@ -74,7 +74,7 @@ final class UnsafeDatabaseTest {
     }
 
     private static Batch batch(long index, int bytes) {
-        return new Batch(1, index, index, Bytes.wrap(new byte[bytes]));
+        return new Batch(1, index, index, Bytes.wrap(new byte[bytes]), 0, 0);
     }
 
     private static <T> CompletableFuture<T> inBackground(Supplier<T> call) {

@@ -9,11 +9,6 @@ import io.kvorum.replication.protocol.Limits;
  * @param electionTickAdvance whether a starting member waits for at most one tick more than the random part
  */
 public record CoreSettings(Limits limits, boolean preVote, boolean electionTickAdvance) {
-    /** What a server uses on a machine that is not small. */
-    public static CoreSettings standard(int electionTicks, boolean preVote, boolean electionTickAdvance) {
-        return new CoreSettings(Limits.of(electionTicks, 128L << 20), preVote, electionTickAdvance);
-    }
-
     /** A follower that hears nothing for this long, or up to twice as long, campaigns. */
     int electionTicks() {
         return limits.electionTicks();

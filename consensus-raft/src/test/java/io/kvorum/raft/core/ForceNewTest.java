@@ -64,7 +64,7 @@ class ForceNewTest {
         runs.append(1, 1);
         runs.append(2, 2);
         return new RaftCore(
-                CoreSettings.standard(10, true, false),
+                StandardSettings.of(10, true, false),
                 SELF,
                 1,
                 new SplittableRandom(1),

@@ -38,7 +38,7 @@ final class ForeignMessagesTest {
     private static final long TERM = 7;
 
     private final RaftCore core = new RaftCore(
-            CoreSettings.standard(ELECTION_TICKS, true, false),
+            StandardSettings.of(ELECTION_TICKS, true, false),
             SELF,
             1,
             new SplittableRandom(1),

@@ -22,7 +22,7 @@ final class LonelyCampaignTest {
     @Test
     void aSlowDiskCostsNoTermsAndTheFirstVoteCounts() {
         RaftCore core = new RaftCore(
-                CoreSettings.standard(ELECTION_TICKS, true, false),
+                StandardSettings.of(ELECTION_TICKS, true, false),
                 SELF,
                 1,
                 new SplittableRandom(1),

@@ -34,7 +34,7 @@ final class RefusedCommandsTest {
     private static final MemberId OTHER = new MemberId(2);
 
     private final RaftCore core = new RaftCore(
-            CoreSettings.standard(ELECTION_TICKS, false, false),
+            StandardSettings.of(ELECTION_TICKS, false, false),
             SELF,
             1,
             new SplittableRandom(1),
@@ -80,7 +80,7 @@ final class RefusedCommandsTest {
         Membership both = new Membership(
                 List.of(new Member(SELF, List.of(), false), new Member(OTHER, List.of(), false)), List.of());
         RaftCore restarted = new RaftCore(
-                CoreSettings.standard(ELECTION_TICKS, false, false),
+                StandardSettings.of(ELECTION_TICKS, false, false),
                 SELF,
                 2,
                 new SplittableRandom(1),

@@ -39,7 +39,7 @@ final class RollbackTest {
             List.of());
 
     private final RaftCore core = new RaftCore(
-            CoreSettings.standard(ELECTION_TICKS, true, false),
+            StandardSettings.of(ELECTION_TICKS, true, false),
             SELF,
             1,
             new SplittableRandom(1),
@@ -82,7 +82,7 @@ final class RollbackTest {
         TermRuns terms = new TermRuns(1, 1);
         terms.append(2, TERM);
         RaftCore restarted = new RaftCore(
-                CoreSettings.standard(ELECTION_TICKS, true, false),
+                StandardSettings.of(ELECTION_TICKS, true, false),
                 SELF,
                 2,
                 new SplittableRandom(1),

@@ -62,7 +62,7 @@ final class SlowDisksTest {
                 .mapToObj(id -> new Member(new MemberId(id), List.of(), false))
                 .toList();
         for (Member member : members) {
-            CoreSettings settings = CoreSettings.standard(10, true, false);
+            CoreSettings settings = StandardSettings.of(10, true, false);
             hosts.add(new Host(
                     new CoreMember(member.id(), settings, random, new Membership(members, List.of())), syncTicks));
         }

@@ -1,10 +1,8 @@
 package io.kvorum.engine;
 
-import com.google.protobuf.MessageLite;
 import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.error.KvorumException;
-import io.kvorum.api.rpc.Need;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.engine.apply.Applier;
 import io.kvorum.engine.auth.Callers;
@@ -13,7 +11,6 @@ import io.kvorum.engine.auth.Passwords;
 import io.kvorum.engine.backup.Backups;
 import io.kvorum.engine.call.Calls;
 import io.kvorum.engine.call.Identification;
-import io.kvorum.engine.call.Route;
 import io.kvorum.engine.cluster.ClusterMeters;
 import io.kvorum.engine.cluster.FeatureActivation;
 import io.kvorum.engine.cluster.Leadership;
@@ -52,7 +49,6 @@ import io.kvorum.state.ReplicatedState;
 import io.kvorum.state.cluster.ClusterState;
 import io.kvorum.state.cluster.Feature;
 import io.kvorum.state.command.Command;
-import io.kvorum.state.command.Operation;
 import io.kvorum.state.part.ReplicatedPart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,12 +69,11 @@ import java.util.function.Consumer;
  * {@code start} and {@code close} the {@link #services()} may be called from any thread.
  */
 public final class Engine {
-    private final Core core;
+    final Core core;
     private final Applier applier;
     private final Components components = new Components();
     private final Leadership leadership = new Leadership();
     private final MembershipNews membership;
-    private final OwnRemoval ownRemoval;
     private final WatchFeed watches;
     private final Waiters waiters;
     private final SelfPublication publication;
@@ -115,7 +110,7 @@ public final class Engine {
      * The same with more that all members have alike, and with checkpoints.
      *
      * @param storage opened with the keyspaces of {@code further} too
-     * @param further parts whose operations come through {@link #propose}
+     * @param further parts in addition to the built-in ones
      * @param checkpointing empty if each start is to read all rows
      */
     public Engine(
@@ -150,7 +145,7 @@ public final class Engine {
                 loading);
         applier.useImages(peers, checkpointing);
         membership = new MembershipNews(cluster);
-        ownRemoval = new OwnRemoval(core.self, runtime, core.applyLane, cluster, core.leader);
+        OwnRemoval ownRemoval = new OwnRemoval(core.self, runtime, core.applyLane, cluster, core.leader);
         watches = new WatchFeed(core);
         waiters = new Waiters(core.applyLane, runtime.metrics(), state.keysV2());
         state.keysV2().tell(waiters);
@@ -193,11 +188,6 @@ public final class Engine {
     /** Largest record that this engine's commands need, in bytes. */
     public static long commandBytesMax(int requestBytesMax) {
         return (long) requestBytesMax + Command.overheadBytes(0);
-    }
-
-    /** All that is replicated, in the order in which it is taken over. */
-    List<ReplicatedPart> parts() {
-        return core.state.parts();
     }
 
     /** What consensus drives. */
@@ -342,14 +332,6 @@ public final class Engine {
         return first.known();
     }
 
-    /**
-     * Whether the cluster has removed this member (R278), as far as this member knows; it never comes back. Known before
-     * {@link #start} if an earlier life applied it. Any thread.
-     */
-    public boolean isRemoved() {
-        return ownRemoval.isApplied();
-    }
-
     /** The other voters, in the order in which they should take over from this member as leader. Any thread. */
     public List<MemberId> successors() {
         return core.progress.condition().successors(Condition.Fitness.UNFIT);
@@ -426,21 +408,6 @@ public final class Engine {
     /** What transports call. After {@link #start}. */
     public Services services() {
         return services;
-    }
-
-    /**
-     * Proposes a request of a further part. After {@link #start}; any thread.
-     *
-     * @param reply gets what the operation's handler gives, or why it is not executed
-     */
-    public <Q extends MessageLite, A> void propose(
-            RequestContext context, Operation<Q, A> operation, Q request, Reply<A> reply) {
-        Route<Q, A> route = new Route<>(
-                operation.toString(),
-                Route.Kind.UNARY,
-                Need.IDENTITY,
-                call -> core.proposals.propose(call.context(), call.caller(), operation, request, call.reply()));
-        calls.unary(route, context, request, reply);
     }
 
     /** Ends streams and refuses who waits; consensus is closed next, then the backend. */

@@ -39,7 +39,6 @@ final class PeerServices implements Component {
     private final Lane applyLane;
     private final PeerTransport peers;
     private final ClusterState cluster;
-    private final KnownLeader leader;
     private final LeaderChanges leaderChanges;
     private final LeaderCalls membershipCalls;
     private final MembershipChanges changes;
@@ -59,7 +58,6 @@ final class PeerServices implements Component {
         this.applyLane = applyLane;
         this.peers = peers;
         this.cluster = cluster;
-        this.leader = leader;
         MembersAnswers.listen(peers, config, cluster, call -> joins.flatMap(open -> open.onCall(call)));
         QuorumRules quorum = new QuorumRules(config.member().id(), peers, runtime.clock());
         leaderChanges = new LeaderChanges(config, runtime, applyLane, cluster, leader, quorum);

@@ -147,7 +147,7 @@ class AuthenticatorFailuresTest {
             public CompletionStage<Bytes> onCall(Optional<MemberId> from, Bytes request) {
                 requests.add(request);
                 return CompletableFuture.completedFuture(
-                        MembersProtocol.encode(new MembersProtocol.Versions("3.7.1", Optional.empty())));
+                        MembersProtocol.encode(new MembersProtocol.Versions("3.7.1", Optional.empty(), 0)));
             }
         });
         peers.start();

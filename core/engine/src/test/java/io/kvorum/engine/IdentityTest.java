@@ -207,8 +207,11 @@ class IdentityTest {
         @Override
         public Optional<Claims> read(String token) {
             int point = token.indexOf('.');
-            return Optional.of(
-                    new Claims(token.substring(0, point), Long.parseLong(token.substring(point + 1)), Long.MAX_VALUE));
+            return Optional.of(new Claims(
+                    token.substring(0, point),
+                    Long.parseLong(token.substring(point + 1)),
+                    Long.MIN_VALUE,
+                    Long.MAX_VALUE));
         }
     }
 }

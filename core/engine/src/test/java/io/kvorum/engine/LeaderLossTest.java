@@ -112,12 +112,14 @@ class LeaderLossTest {
     void r279_aMemberThatAppliesItsRemovalStopsAMomentLater() {
         removeMemberThree();
         world.run(Duration.ofMillis(500));
-        assertThat(world.node(3).engine().isRemoved()).isTrue();
+        assertThat(world.node(3).engine().removedMembers())
+                .contains(world.node(3).id());
         assertThat(world.node(3).runtime().halted()).isNull();
 
         world.run(Duration.ofSeconds(1));
         assertThat(world.node(3).runtime().halted().reason()).isEqualTo(OwnRemoval.REASON);
-        assertThat(world.node(1).engine().isRemoved()).isFalse();
+        assertThat(world.node(1).engine().removedMembers())
+                .doesNotContain(world.node(1).id());
         assertThat(world.node(1).runtime().halted()).isNull();
     }
 

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Int64Value;
 import io.kvorum.api.Maintenance;
 import io.kvorum.api.etcdserverpb.HashRequest;
+import io.kvorum.api.rpc.Need;
+import io.kvorum.engine.call.Route;
 import io.kvorum.engine.counter.CounterPart;
 import io.kvorum.spi.NewerDataException;
+import io.kvorum.state.command.Operation;
 import io.kvorum.state.part.ReplicatedPart;
 import io.kvorum.state.schema.EngineRows;
 import java.time.Duration;
@@ -22,7 +25,7 @@ class ReplicatedPartsTest {
 
     @Test
     void operationCodesAreThoseOfTheLogFormat() {
-        assertThat(EngineWorld.of(1).node(1).engine().parts())
+        assertThat(EngineWorld.of(1).node(1).engine().core.state.parts())
                 .flatExtracting(ReplicatedPart::handlers)
                 .extracting(handler ->
                         handler.operation() + "=" + handler.operation().code())
@@ -58,7 +61,8 @@ class ReplicatedPartsTest {
 
     @Test
     void theStorageIsOpenedForAllParts() {
-        assertThat(ReplicatedPart.keyspacesOf(EngineWorld.of(1).node(1).engine().parts()))
+        assertThat(ReplicatedPart.keyspacesOf(
+                        EngineWorld.of(1).node(1).engine().core.state.parts()))
                 .containsExactlyInAnyOrderElementsOf(EngineRows.keyspaces());
     }
 
@@ -94,9 +98,7 @@ class ReplicatedPartsTest {
         EngineWorld world = EngineWorld.of(1);
         world.restart(1, config -> config, List.of(new CounterPart()));
         world.run(Duration.ofSeconds(20));
-        EngineWorld.Call<Int64Value, Int64Value> call = (context, request, reply) ->
-                world.node(1).engine().propose(context, CounterPart.ADD_TOO_EARLY, request, reply);
-        world.begin(call, Int64Value.of(1), EngineWorld.CALLER);
+        world.begin(proposing(world.node(1).engine(), CounterPart.ADD_TOO_EARLY), Int64Value.of(1), EngineWorld.CALLER);
         world.run(Duration.ofSeconds(1));
         assertThat(world.node(1).runtime().halted().cause())
                 .hasMessageContaining("a row of kind counter was written before all members were running release 3.8");
@@ -139,9 +141,22 @@ class ReplicatedPartsTest {
     }
 
     private static long add(EngineWorld world, long member, long amount) {
-        EngineWorld.Call<Int64Value, Int64Value> call = (context, request, reply) ->
-                world.node(member).engine().propose(context, CounterPart.ADD, request, reply);
-        return world.call(call, Int64Value.of(amount)).getValue();
+        return world.call(proposing(world.node(member).engine(), CounterPart.ADD), Int64Value.of(amount))
+                .getValue();
+    }
+
+    /** The RPC that a new part would add to its service. */
+    private static EngineWorld.Call<Int64Value, Int64Value> proposing(
+            Engine engine, Operation<Int64Value, Int64Value> operation) {
+        return (context, request, reply) -> {
+            Route<Int64Value, Int64Value> route = new Route<>(
+                    operation.toString(),
+                    Route.Kind.UNARY,
+                    Need.IDENTITY,
+                    call -> engine.core.proposals.propose(
+                            call.context(), call.caller(), operation, request, call.reply()));
+            engine.calls().unary(route, context, request, reply);
+        };
     }
 
     private static int hash(EngineWorld world, long member) {

@@ -215,7 +215,7 @@ class TotalApplyTest {
     }
 
     private List<? extends Operation<?, ?>> operations() {
-        return world.node(1).engine().parts().stream()
+        return world.node(1).engine().core.state.parts().stream()
                 .flatMap(part -> part.handlers().stream())
                 .map(Handler::operation)
                 .toList();

@@ -10,9 +10,11 @@ import io.kvorum.server.directory.NodeIdentity.Stage;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.MemberId;
 import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +32,8 @@ final class BirthTest {
 
     @BeforeEach
     void openDirectory() {
-        directory = DataDirectory.open(parent.resolve("data"), Optional.empty());
+        directory = DataDirectory.open(
+                Volume.local(), InstantSource.system(), parent.resolve("data"), Optional.empty(), false);
     }
 
     @AfterEach

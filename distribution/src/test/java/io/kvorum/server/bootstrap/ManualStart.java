@@ -10,7 +10,9 @@ import io.kvorum.server.directory.LocalDirectory;
 import io.kvorum.server.directory.PluginNames;
 import io.kvorum.server.peers.PeerAdmission;
 import io.kvorum.spi.consensus.Bootstrap;
+import io.kvorum.spi.volume.Volume;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +29,8 @@ final class ManualStart implements MemberRunner, LocalDirectory.Source {
     }
 
     static Birth in(Path path, Configuration configuration, NameService names, ClusterInquiry inquiry) {
-        try (DataDirectory directory = DataDirectory.open(path, Optional.empty())) {
+        try (DataDirectory directory =
+                DataDirectory.open(Volume.local(), InstantSource.system(), path, Optional.empty(), false)) {
             return in(directory, configuration, names, inquiry);
         }
     }

@@ -7,9 +7,11 @@ import io.kvorum.server.Kvorum;
 import io.kvorum.server.member.NewerData;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.NewerDataException;
+import io.kvorum.spi.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,8 @@ final class NewerDataTest {
 
     @Test
     void whereNoneSaidItsNameTheOneThatWroteTheDataIsAskedFor() {
-        DataDirectory.open(data, Optional.empty()).close();
+        DataDirectory.open(Volume.local(), InstantSource.system(), data, Optional.empty(), false)
+                .close();
         RuntimeException failure =
                 new IllegalStateException(new NewerDataException("record 7 of the log has the type 9"));
         assertThat(NewerData.sentence(failure, data))

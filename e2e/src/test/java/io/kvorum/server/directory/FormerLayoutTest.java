@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ final class FormerLayoutTest {
     }
 
     private DataDirectory open() {
-        return DataDirectory.open(data, Optional.empty());
+        return DataDirectory.open(Volume.local(), InstantSource.system(), data, Optional.empty(), false);
     }
 
     private void requireWhole() throws IOException {
@@ -212,7 +213,8 @@ final class FormerLayoutTest {
     @Test
     void aLogThatASettingNamesStaysThere() throws IOException {
         Path wal = data.resolve("wal");
-        try (DataDirectory opened = DataDirectory.open(data, Optional.of(wal))) {
+        try (DataDirectory opened =
+                DataDirectory.open(Volume.local(), InstantSource.system(), data, Optional.of(wal), false)) {
             assertThat(opened.of("wal")).isEqualTo(wal);
         }
         assertThat(wal.resolve("seg-1/entries")).exists();

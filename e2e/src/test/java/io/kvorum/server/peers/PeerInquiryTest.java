@@ -92,7 +92,7 @@ final class PeerInquiryTest {
         answer(
                 MembersProtocol.VERSION_CHANNEL,
                 MembersProtocol.encode(new MembersProtocol.Versions(
-                        "3.8.2", Optional.of(cluster).filter(version -> !version.isEmpty()))));
+                        "3.8.2", Optional.of(cluster).filter(version -> !version.isEmpty()), 0)));
     }
 
     private void answerMembers(Member... members) {

@@ -284,7 +284,10 @@ final class ArchivedCluster {
             this.reason = reason;
             hash = ArchivedCluster.hash(state);
             try (StorageSnapshot view = state.storage().snapshot()) {
-                new SnapshotWriter(view, state.schema()).writeTo(content);
+                SnapshotWriter writer = new SnapshotWriter(view, state.schema());
+                for (SnapshotWriter.Piece piece = writer.next(); piece != null; piece = writer.next()) {
+                    piece.writeTo(content);
+                }
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

@@ -38,16 +38,6 @@ public final class HistoryCheck {
      * Looks for what cannot be true.
      *
      * @param attempted every value that any client tried to write
-     * @return sentences; empty if all is well
-     */
-    public List<String> judge(List<Observation> observations, Set<String> attempted) {
-        return judge(observations, attempted, Map.of());
-    }
-
-    /**
-     * Looks for what cannot be true.
-     *
-     * @param attempted every value that any client tried to write
      * @param refused values whose writing failed in a way that promises that it never happens, with the failure
      * @return sentences; empty if all is well
      */

@@ -70,18 +70,10 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Makes the directory if it is missing, locks it, and moves what an earlier release has there to where it belongs. Blocks.
      *
-     * @param walDirectory where the log is to be, if not inside
-     * @throws ComponentException if it cannot be used: no access (C67), in use, another program's, or damaged
-     */
-    public static DataDirectory open(Path directory, Optional<Path> walDirectory) {
-        return open(Volume.local(), InstantSource.system(), directory, walDirectory, false);
-    }
-
-    /**
-     * The same on any volume.
-     *
      * @param clock names the directories of data that is set aside
+     * @param walDirectory where the log is to be, if not inside
      * @param damaged whether to accept a missing or damaged identity file, because the member may be replaced
+     * @throws ComponentException if it cannot be used: no access (C67), in use, another program's, or damaged
      */
     public static DataDirectory open(
             Volume volume, InstantSource clock, Path directory, Optional<Path> walDirectory, boolean damaged) {

@@ -30,7 +30,7 @@ final class DataDirectoryTest {
     Path parent;
 
     private DataDirectory open() {
-        return DataDirectory.open(parent.resolve("data"), Optional.empty());
+        return RealDirectories.open(parent.resolve("data"), Optional.empty());
     }
 
     private static String modeOf(Path path) throws IOException {
@@ -101,7 +101,7 @@ final class DataDirectoryTest {
     /** Says what comes of opening a directory. */
     static final class OtherProcess {
         public static void main(String[] arguments) {
-            try (DataDirectory opened = DataDirectory.open(Path.of(arguments[0]), Optional.empty())) {
+            try (DataDirectory opened = RealDirectories.open(Path.of(arguments[0]), Optional.empty())) {
                 System.out.print("opened " + opened.root());
             } catch (ComponentException refused) {
                 System.out.print(refused.getMessage());
@@ -233,7 +233,7 @@ final class DataDirectoryTest {
     void aVolumeForTheLogIsEmptyWithWhatItsFileSystemPutThere() throws IOException {
         Path volume = Files.createDirectories(parent.resolve("volume"));
         Files.createDirectory(volume.resolve("lost+found"));
-        try (DataDirectory data = DataDirectory.open(parent.resolve("data"), Optional.of(volume))) {
+        try (DataDirectory data = RealDirectories.open(parent.resolve("data"), Optional.of(volume))) {
             assertThat(data.isEmpty("wal")).isTrue();
             Files.writeString(volume.resolve("FORMAT"), "");
             assertThat(data.isEmpty("wal")).isFalse();
@@ -255,7 +255,7 @@ final class DataDirectoryTest {
     @Test
     void c67_aLogDirectoryThatCannotBeWrittenIsNamed() throws IOException {
         Path file = Files.writeString(parent.resolve("file"), "");
-        assertThatThrownBy(() -> DataDirectory.open(parent.resolve("data"), Optional.of(file)))
+        assertThatThrownBy(() -> RealDirectories.open(parent.resolve("data"), Optional.of(file)))
                 .isInstanceOf(ComponentException.class)
                 .hasMessageStartingWith("cannot write to WAL directory: ")
                 .hasMessageContaining(file.toString());
@@ -273,7 +273,7 @@ final class DataDirectoryTest {
     @Test
     void theLogMayBeElsewhere() {
         Path wal = parent.resolve("fast/wal");
-        try (DataDirectory data = DataDirectory.open(parent.resolve("data"), Optional.of(wal))) {
+        try (DataDirectory data = RealDirectories.open(parent.resolve("data"), Optional.of(wal))) {
             assertThat(data.of("wal")).isEqualTo(wal).isDirectory();
             assertThat(data.of("storage")).isEqualTo(data.root().resolve("member/storage"));
         }
@@ -295,7 +295,7 @@ final class DataDirectoryTest {
     void aFormerLogThatIsInaccessibleDoesNotCountAsLost() throws IOException {
         Path mount = parent.resolve("mount");
         Files.createDirectories(mount.resolve("log"));
-        try (DataDirectory data = DataDirectory.open(parent.resolve("data"), Optional.of(mount.resolve("log")))) {
+        try (DataDirectory data = RealDirectories.open(parent.resolve("data"), Optional.of(mount.resolve("log")))) {
             data.write(IDENTITY);
             data.noteWalDirectory();
         }

@@ -22,7 +22,7 @@ final class QuarantineTest {
     private static final String NAME = "damaged-20260101T000000.000Z";
 
     private static DataDirectory filled(Path root, Optional<Path> log) throws IOException {
-        DataDirectory directory = DataDirectory.open(root, log);
+        DataDirectory directory = RealDirectories.open(root, log);
         directory.write(new NodeIdentity(1, new MemberId(2), "raft", "file", "mapdb", NodeIdentity.Stage.STARTED));
         Files.writeString(directory.of("storage").resolve("rows"), "rows");
         Files.writeString(directory.of("wal").resolve("segment"), "entries");
@@ -40,7 +40,7 @@ final class QuarantineTest {
                 .subList(0, moved)) {
             Files.move(root.resolve("member").resolve(entry), target.resolve(entry));
         }
-        try (DataDirectory directory = DataDirectory.open(root, Optional.empty())) {
+        try (DataDirectory directory = RealDirectories.open(root, Optional.empty())) {
             assertThat(directory.identity()).isEmpty();
             assertThat(directory.lostMark()).isEmpty();
             assertThat(directory.holdsData()).isFalse();
@@ -71,7 +71,7 @@ final class QuarantineTest {
             directory.noteWalDirectory();
             directory.requireReplaceable();
         }
-        try (DataDirectory directory = DataDirectory.open(data, Optional.of(root.resolve("misspelled")))) {
+        try (DataDirectory directory = RealDirectories.open(data, Optional.of(root.resolve("misspelled")))) {
             assertThatThrownBy(directory::requireReplaceable).hasMessageContaining("--wal-dir=" + log);
             Files.delete(log.resolve("segment"));
             directory.requireReplaceable();

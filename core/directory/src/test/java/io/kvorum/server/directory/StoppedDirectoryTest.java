@@ -26,7 +26,7 @@ final class StoppedDirectoryTest {
     @BeforeEach
     void makeMember() {
         data = home.resolve("data");
-        try (DataDirectory directory = DataDirectory.open(data, Optional.empty())) {
+        try (DataDirectory directory = RealDirectories.open(data, Optional.empty())) {
             directory.write(MEMBER);
         }
     }
@@ -47,16 +47,17 @@ final class StoppedDirectoryTest {
 
     @Test
     void aMemberAndAProgramKeepEachOtherOut() {
-        try (DataDirectory member = DataDirectory.open(data, Optional.empty())) {
+        try (DataDirectory member = RealDirectories.open(data, Optional.empty())) {
             assertThat(member.identity()).contains(MEMBER);
             assertRefused(
                     data, "is in use by process " + ProcessHandle.current().pid());
         }
         try (StoppedDirectory directory = StoppedDirectory.open(data, Optional.empty(), false)) {
             assertThat(directory.release()).isEmpty();
-            assertThatThrownBy(() -> DataDirectory.open(data, Optional.empty())).hasMessageContaining("is in use by");
+            assertThatThrownBy(() -> RealDirectories.open(data, Optional.empty()))
+                    .hasMessageContaining("is in use by");
         }
-        DataDirectory.open(data, Optional.empty()).close();
+        RealDirectories.open(data, Optional.empty()).close();
     }
 
     @Test

@@ -91,12 +91,7 @@ public final class MembersProtocol {
      * @param cluster what the members agreed upon, such as {@code 3.7.0}; empty before that
      * @param features mask of the {@link io.kvorum.state.cluster.Feature features} that it supports
      */
-    public record Versions(String server, Optional<String> cluster, long features) {
-        /** Of a release without features. */
-        public Versions(String server, Optional<String> cluster) {
-            this(server, cluster, 0);
-        }
-    }
+    public record Versions(String server, Optional<String> cluster, long features) {}
 
     /** The answer on {@link #MEMBERS_CHANNEL}. */
     public static Bytes encode(Members members) {

@@ -40,8 +40,7 @@ public final class OwnRemoval implements Component {
         this.leader = leader;
     }
 
-    /** Whether the removal is applied here. Any thread. */
-    public boolean isApplied() {
+    private boolean isApplied() {
         return cluster.view().removed().contains(self);
     }
 

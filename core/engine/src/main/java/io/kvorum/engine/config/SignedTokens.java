@@ -12,11 +12,6 @@ public interface SignedTokens {
      * @param endMilliseconds when it ends; {@link Long#MAX_VALUE} if it never does
      */
     record Claims(String user, long authRevision, long beginMilliseconds, long endMilliseconds) {
-        /** A token that counts from the moment at which it is made. */
-        public Claims(String user, long authRevision, long endMilliseconds) {
-            this(user, authRevision, Long.MIN_VALUE, endMilliseconds);
-        }
-
         /** Whether it counts at a time of the wall clock. */
         public boolean holdsAt(long milliseconds) {
             return beginMilliseconds <= milliseconds && milliseconds < endMilliseconds;

@@ -63,13 +63,6 @@ final class WatchInterval {
         return to;
     }
 
-    boolean contains(byte[] other) {
-        if (isSingle()) {
-            return Arrays.equals(from, other);
-        }
-        return Arrays.compareUnsigned(from, other) <= 0 && (to == null || Arrays.compareUnsigned(other, to) < 0);
-    }
-
     @Override
     public boolean equals(Object other) {
         return other instanceof WatchInterval interval

@@ -47,7 +47,7 @@ class MembersProtocolTest {
     @Test
     void c64_versionsComeBackAsTheyWereSent() {
         for (Versions versions :
-                List.of(new Versions("3.7.1", Optional.of("3.7.0"), 5), new Versions("3.7.1", Optional.empty()))) {
+                List.of(new Versions("3.7.1", Optional.of("3.7.0"), 5), new Versions("3.7.1", Optional.empty(), 0))) {
             assertThat(MembersProtocol.decodeVersions(MembersProtocol.encode(versions)))
                     .isEqualTo(versions);
         }

@@ -110,7 +110,10 @@ final class WaiterWorld {
     void takeOver(WaiterWorld other) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (StorageSnapshot view = other.state.storage().snapshot()) {
-            new SnapshotWriter(view, other.state.schema()).writeTo(bytes);
+            SnapshotWriter writer = new SnapshotWriter(view, other.state.schema());
+            for (SnapshotWriter.Piece piece = writer.next(); piece != null; piece = writer.next()) {
+                piece.writeTo(bytes);
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,21 @@ class IntervalTreeProperties {
             tree.collect(key, found);
             List<WatcherSet> expected = new ArrayList<>();
             list.forEach((one, set) -> {
-                if (one.contains(key)) {
+                if (contains(one, key)) {
                     expected.add(set);
                 }
             });
             assertThat(found).containsExactlyInAnyOrderElementsOf(expected);
         }
+    }
+
+    /** The model of what the tree finds. */
+    static boolean contains(WatchInterval interval, byte[] key) {
+        if (interval.isSingle()) {
+            return Arrays.equals(interval.from(), key);
+        }
+        return Arrays.compareUnsigned(interval.from(), key) <= 0
+                && (interval.to() == null || Arrays.compareUnsigned(key, interval.to()) < 0);
     }
 
     private static ByteString zero() {

@@ -218,7 +218,9 @@ class WatchSequenceProperties {
                 List<ByteString> events = new ArrayList<>();
                 for (int i = 0; i < revision.changes().size(); i++) {
                     Change change = revision.changes().get(i);
-                    if (wish.interval.contains(change.key().toByteArray()) && !EventForm.drops(wish.form, change)) {
+                    if (IntervalTreeProperties.contains(
+                                    wish.interval, change.key().toByteArray())
+                            && !EventForm.drops(wish.form, change)) {
                         events.add(encoder.event(i, EventForm.withPrevious(wish.form)));
                     }
                 }

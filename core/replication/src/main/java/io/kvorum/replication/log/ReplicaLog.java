@@ -62,10 +62,6 @@ public final class ReplicaLog {
         return pipeline;
     }
 
-    long baseIndex() {
-        return terms.baseIndex();
-    }
-
     public long lastIndex() {
         return terms.lastIndex();
     }

@@ -19,10 +19,6 @@ final class Inflights {
         return count == lastIndexes.length || bytes >= bytesMax;
     }
 
-    int count() {
-        return count;
-    }
-
     /** Notes a message whose last entry is {@code lastIndex}; indexes ascend. */
     void add(long lastIndex, long size) {
         if (full()) {

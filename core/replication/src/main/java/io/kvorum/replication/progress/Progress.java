@@ -57,11 +57,6 @@ public final class Progress {
         return ackedRound;
     }
 
-    /** Messages under way. */
-    public int inflight() {
-        return inflights.count();
-    }
-
     /** Whether nothing may be sent now. */
     public boolean paused() {
         return switch (state) {
@@ -177,13 +172,6 @@ public final class Progress {
         match = 0;
         if (state != State.SNAPSHOT) {
             becomeProbe(next);
-        }
-    }
-
-    /** What was under way may be lost. */
-    public void unreachable() {
-        if (state == State.REPLICATE) {
-            becomeProbe(match + 1);
         }
     }
 

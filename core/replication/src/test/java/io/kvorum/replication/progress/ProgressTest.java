@@ -13,7 +13,7 @@ class ProgressTest {
     void whoDeniesWhatHeAcknowledgedIsAskedAgainWithTheNextHeartbeatOnly() {
         Progress progress = new Progress(11, 8, 1 << 20);
         progress.accepted(10);
-        progress.unreachable();
+        assertThat(progress.rejected(11, 3)).isTrue();
         progress.noteSent(20, 100, 5);
         assertThat(progress.rejected(10, 3)).isFalse();
         assertThat(progress.paused()).isTrue();

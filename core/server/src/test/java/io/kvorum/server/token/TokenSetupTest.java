@@ -52,7 +52,7 @@ class TokenSetupTest {
 
         String token = tokens.sign("alice", 7).orElseThrow();
 
-        assertThat(tokens.read(token)).contains(new SignedTokens.Claims("alice", 7, NOW + 600_000));
+        assertThat(tokens.read(token)).contains(new SignedTokens.Claims("alice", 7, Long.MIN_VALUE, NOW + 600_000));
         assertThat(tokens.read(token.substring(0, token.length() - 8) + "AAAAAAAA"))
                 .isEmpty();
         assertThat(tokens.read("abc.5")).isEmpty();
@@ -138,7 +138,7 @@ class TokenSetupTest {
         Path secret = Files.writeString(folder.resolve("secret"), "x".repeat(64));
         SignedTokens tokens = tokens("jwt,sign-method=HS256,pub-key=,priv-key=" + secret + ",ttl=" + lifetime);
         assertThat(tokens.read(tokens.sign("a", 1).orElseThrow()))
-                .contains(new SignedTokens.Claims("a", 1, NOW + 300_000));
+                .contains(new SignedTokens.Claims("a", 1, Long.MIN_VALUE, NOW + 300_000));
     }
 
     @ParameterizedTest

@@ -50,10 +50,6 @@ final class ImagePages {
         return meta.pageCount() * meta.pageBytes();
     }
 
-    long count() {
-        return meta.pageCount();
-    }
-
     /** Reads a page of a tree. */
     ImagePage page(long id) {
         if (id < PAGES_FIRST || id >= meta.pageCount()) {

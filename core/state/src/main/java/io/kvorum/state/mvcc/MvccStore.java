@@ -431,10 +431,6 @@ public final class MvccStore implements History {
         return index;
     }
 
-    MvccMetrics metrics() {
-        return metrics;
-    }
-
     /** The compaction revision, published or not; -1 for none. Apply lane. */
     public long writerCompactRevision() {
         return compactRevision;

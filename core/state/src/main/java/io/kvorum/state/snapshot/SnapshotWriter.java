@@ -55,13 +55,6 @@ public final class SnapshotWriter {
         return ended ? null : end();
     }
 
-    /** Writes all remaining pieces. */
-    public void writeTo(OutputStream out) throws IOException {
-        for (Piece piece = next(); piece != null; piece = next()) {
-            piece.writeTo(out);
-        }
-    }
-
     /** A number that identifies the content, once all is written. */
     public long checksum() {
         return checksum;

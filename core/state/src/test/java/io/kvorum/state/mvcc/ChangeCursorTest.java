@@ -83,7 +83,7 @@ final class ChangeCursorTest {
         }
         long before = fixture.storage().rowsRead();
 
-        assertThat(read(ChangeQuery.of(KeyInterval.of(key(1), key(999_999)), 3, last())))
+        assertThat(read(StoreFixture.allChanges(KeyInterval.of(key(1), key(999_999)), 3, last())))
                 .isEmpty();
 
         assertThat(fixture.storage().rowsRead() - before).isLessThan(400);
@@ -99,7 +99,7 @@ final class ChangeCursorTest {
         long next = 2;
         for (boolean more = true; more; ) {
             more = !writer.isDone();
-            for (PastChange change : read(ChangeQuery.of(KeyInterval.single(key(0)), next, last()))) {
+            for (PastChange change : read(StoreFixture.allChanges(KeyInterval.single(key(0)), next, last()))) {
                 assertThat(change.revision()).isEqualTo(next++);
             }
         }
@@ -113,7 +113,7 @@ final class ChangeCursorTest {
         for (int i = 0; i < 1_000; i++) {
             write(0, 1, false);
         }
-        ChangeQuery all = ChangeQuery.of(KeyInterval.single(key(0)), 2, last());
+        ChangeQuery all = StoreFixture.allChanges(KeyInterval.single(key(0)), 2, last());
         fixture.compact(last());
         assertCompacted(fixture.store().changes(all));
         Iterator<PastChange> retained = fixture.store().retained().changes(all);
@@ -122,7 +122,9 @@ final class ChangeCursorTest {
         fixture.compactStep(10);
 
         assertCompacted(retained);
-        assertThat(fixture.store().retained().mayHaveChanges(ChangeQuery.of(KeyInterval.single(key(1)), 2, last())))
+        assertThat(fixture.store()
+                        .retained()
+                        .mayHaveChanges(StoreFixture.allChanges(KeyInterval.single(key(1)), 2, last())))
                 .as("the index has forgotten deleted keys")
                 .isTrue();
     }

@@ -90,7 +90,7 @@ public final class StoreFixture {
     public static List<RevisionChanges> changesSince(History history, long revision) {
         KeyInterval all = KeyInterval.of(ByteString.copyFrom(new byte[1]), ByteString.copyFrom(new byte[1]));
         Map<Long, List<Change>> found = new LinkedHashMap<>();
-        history.changes(ChangeQuery.of(all, revision, history.publishedRevision()))
+        history.changes(allChanges(all, revision, history.publishedRevision()))
                 .forEachRemaining(past -> found.computeIfAbsent(past.revision(), absent -> new ArrayList<>())
                         .add(past.change()));
         return found.entrySet().stream()
@@ -119,5 +119,10 @@ public final class StoreFixture {
         while (compactStep(1000)) {
             // Goes on until nothing is left.
         }
+    }
+
+    /** Puts and deletions of whole revisions. */
+    static ChangeQuery allChanges(KeyInterval keys, long firstRevision, long lastRevision) {
+        return new ChangeQuery(keys, true, true, firstRevision, 0, lastRevision);
     }
 }

@@ -13,10 +13,6 @@ import java.util.List;
  * @param leaked estimate of bytes that the tree had lost at that moment
  */
 public record FrozenPages(long epoch, List<Page> versions, long dataLength, long leaked) {
-    boolean isEmpty() {
-        return versions.isEmpty();
-    }
-
     /** The newest version of each page, ascending. */
     List<Page> newest(PageTable table) {
         List<Page> pages = new ArrayList<>(versions.size());

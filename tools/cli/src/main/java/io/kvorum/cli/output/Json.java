@@ -22,10 +22,6 @@ public final class Json {
         this.hex = hex;
     }
 
-    boolean hex() {
-        return hex;
-    }
-
     /** Begins an object or an array, at the top level or as an array element. */
     public Json begin(char bracket) {
         separate();

@@ -6,9 +6,6 @@ import java.util.TreeMap;
 
 /** A cumulative histogram: the number of observations up to each upper bound. Immutable. */
 public final class Histogram {
-    /** A histogram without observations. */
-    public static final Histogram EMPTY = new Histogram(new TreeMap<>());
-
     private final NavigableMap<Double, Double> upTo;
 
     Histogram(NavigableMap<Double, Double> upTo) {

@@ -3,6 +3,7 @@ package io.kvorum.ctl.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Reads pages of metrics as servers write them. */
@@ -41,7 +42,7 @@ final class MetricsPageTest {
         Histogram whole = EARLY.histogram("took_seconds");
         assertThat(whole.quantile(0.5)).isCloseTo(0.15, within(1e-9));
         assertThat(whole.quantile(0.99)).as("beyond the last bound").isEqualTo(0.2);
-        assertThat(Histogram.EMPTY.quantile(0.5)).isNaN();
+        assertThat(new Histogram(new TreeMap<>()).quantile(0.5)).isNaN();
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.kvorum.spi.volume.VolumeFile;
 import io.kvorum.wal.chronicle.file.DocumentFrame;
 import io.kvorum.wal.chronicle.file.SegmentAppender;
 import io.kvorum.wal.chronicle.record.RecordFormat;
-import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -25,11 +24,5 @@ public record PreparedSegment(
     /** Whether it is time to have the next one. */
     public boolean halfFull() {
         return appender.end() > bytes / 2;
-    }
-
-    void closeAll() throws IOException {
-        try (file) {
-            appender.close();
-        }
     }
 }

@@ -46,9 +46,4 @@ public final class EventForm {
     public static boolean drops(int form, Change change) {
         return (form & (change.isDeletion() ? DROP_DELETES : DROP_PUTS)) != 0;
     }
-
-    /** Whether the filters drop anything at all. */
-    static boolean filters(int form) {
-        return (form & (DROP_PUTS | DROP_DELETES)) != 0;
-    }
 }

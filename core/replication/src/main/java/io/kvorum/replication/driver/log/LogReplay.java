@@ -54,10 +54,6 @@ public final class LogReplay implements RecordVisitor {
 
     private long lowMarkTerm;
 
-    public LogReplay(AppliedState applied) {
-        this(applied, Long.MAX_VALUE);
-    }
-
     /** @param keptEntriesMax above this number of entries in memory, committed ones are left on disk */
     public LogReplay(AppliedState applied, long keptEntriesMax) {
         this.applied = applied;

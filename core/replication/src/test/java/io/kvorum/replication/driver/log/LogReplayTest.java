@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class LogReplayTest {
-    private LogReplay replay = new LogReplay(AppliedState.NONE);
+    private LogReplay replay = new LogReplay(AppliedState.NONE, Long.MAX_VALUE);
     private long lsn;
 
     @Test
@@ -84,7 +84,7 @@ final class LogReplayTest {
 
     @Test
     void aReleasedLogBeginsBehindItsMarkWhereverTheMarkStands() {
-        replay = new LogReplay(new AppliedState(12, 2, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(12, 2, Membership.EMPTY), Long.MAX_VALUE);
         entries(2, 11, 14);
         mark(10, 1);
         entries(2, 15, 15);
@@ -96,7 +96,7 @@ final class LogReplayTest {
 
     @Test
     void aReleasedLogMayBeginAmidEntriesThatWereOverruled() {
-        replay = new LogReplay(new AppliedState(70, 3, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(70, 3, Membership.EMPTY), Long.MAX_VALUE);
         entries(2, 72, 73);
         entries(3, 68, 72);
         entries(4, 73, 74);
@@ -109,7 +109,7 @@ final class LogReplayTest {
 
     @Test
     void entriesBelowTheMarkThatAreStillThereDoNotCount() {
-        replay = new LogReplay(new AppliedState(12, 2, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(12, 2, Membership.EMPTY), Long.MAX_VALUE);
         entries(2, 8, 14);
         mark(11, 2);
         assertThat(replay.recovered().termRuns().baseIndex()).isEqualTo(11);
@@ -117,7 +117,7 @@ final class LogReplayTest {
 
     @Test
     void aMarkBeyondTheEntriesStandsForAllOfThem() {
-        replay = new LogReplay(new AppliedState(20, 3, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(20, 3, Membership.EMPTY), Long.MAX_VALUE);
         entries(1, 1, 4);
         mark(20, 3);
         entries(3, 21, 22);
@@ -138,7 +138,7 @@ final class LogReplayTest {
 
     @Test
     void dataThatIsAheadOfTheLogIsRefused() {
-        replay = new LogReplay(new AppliedState(9, 1, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(9, 1, Membership.EMPTY), Long.MAX_VALUE);
         entries(1, 1, 5);
         assertThatThrownBy(() -> replay.recovered())
                 .isInstanceOf(ComponentException.class)
@@ -147,14 +147,14 @@ final class LogReplayTest {
 
     @Test
     void dataOfAnotherHistoryIsRefused() {
-        replay = new LogReplay(new AppliedState(3, 4, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(3, 4, Membership.EMPTY), Long.MAX_VALUE);
         entries(1, 1, 5);
         assertThatThrownBy(() -> replay.recovered()).isInstanceOf(ComponentException.class);
     }
 
     @Test
     void aSnapshotThatWasAnnouncedOnlyChangesNothing() {
-        replay = new LogReplay(new AppliedState(2, 1, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(2, 1, Membership.EMPTY), Long.MAX_VALUE);
         entries(1, 1, 5);
         announce(20, 3);
         assertThat(replay.installed()).isEmpty();
@@ -163,7 +163,7 @@ final class LogReplayTest {
 
     @Test
     void aMachineFoundAtTheAnnouncedSnapshotHasTakenItOver() {
-        replay = new LogReplay(new AppliedState(20, 3, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(20, 3, Membership.EMPTY), Long.MAX_VALUE);
         entries(1, 1, 5);
         announce(20, 3);
         hardState(4, 3);
@@ -176,7 +176,7 @@ final class LogReplayTest {
 
     @Test
     void anAnnouncedSnapshotThatOverrulesALongerLogCountsToo() {
-        replay = new LogReplay(new AppliedState(4, 3, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(4, 3, Membership.EMPTY), Long.MAX_VALUE);
         entries(1, 1, 9);
         announce(4, 3);
         assertThat(replay.installed()).isPresent();
@@ -186,7 +186,7 @@ final class LogReplayTest {
     /** What is left before its mark begins with entries that are above it, and that it has overruled. */
     @Test
     void aReleasedLogMayBeginAboveTheSnapshotThatOverruledItsEntries() {
-        replay = new LogReplay(new AppliedState(34, 3, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(34, 3, Membership.EMPTY), Long.MAX_VALUE);
         entries(2, 40, 44);
         mark(32, 3);
         entries(3, 33, 35);
@@ -196,7 +196,7 @@ final class LogReplayTest {
 
     @Test
     void theSameHoldsIfNothingFollowedTheSnapshot() {
-        replay = new LogReplay(new AppliedState(32, 3, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(32, 3, Membership.EMPTY), Long.MAX_VALUE);
         entries(2, 40, 44);
         announce(32, 3);
         mark(32, 3);
@@ -206,7 +206,7 @@ final class LogReplayTest {
 
     @Test
     void entriesAfterAnAnnouncementMeanThatItWasGivenUp() {
-        replay = new LogReplay(new AppliedState(2, 1, Membership.EMPTY));
+        replay = new LogReplay(new AppliedState(2, 1, Membership.EMPTY), Long.MAX_VALUE);
         entries(1, 1, 5);
         announce(20, 3);
         entries(3, 6, 22);

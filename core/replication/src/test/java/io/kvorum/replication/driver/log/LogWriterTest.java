@@ -82,14 +82,14 @@ final class LogWriterTest {
         disk = new SimulatedDisk(simulation.random("disk"));
         List<Long> relied = new ArrayList<>();
         LogWriter[] writer = new LogWriter[1];
-        writer[0] = writer(newLife(), new LogReplay(AppliedState.NONE), () -> {
+        writer[0] = writer(newLife(), new LogReplay(AppliedState.NONE, Long.MAX_VALUE), () -> {
             relied.add(writer[0].durableSequence());
             disk.crash(CrashLoss.ALL_UNSYNCED);
         });
         writer[0].store(new StoreBatch(1, state(1, 1), entries(1, 1, 1), Optional.empty()));
         simulation.settle();
         assertThat(relied).containsExactly(0L);
-        LogReplay replay = new LogReplay(AppliedState.NONE);
+        LogReplay replay = new LogReplay(AppliedState.NONE, Long.MAX_VALUE);
         open(newLife(), replay);
         assertThat(replay.index().lastIndex()).isEqualTo(1);
     }
@@ -100,7 +100,7 @@ final class LogWriterTest {
         SimulatedRuntime runtime = newLife();
         List<String> halts = new ArrayList<>();
         runtime.onHalt(halt -> halts.add(halt.reason()));
-        LogWriter writer = writer(runtime, new LogReplay(AppliedState.NONE), () -> {
+        LogWriter writer = writer(runtime, new LogReplay(AppliedState.NONE, Long.MAX_VALUE), () -> {
             throw new ComponentException("the directory is read-only");
         });
         writer.store(new StoreBatch(1, state(1, 1), entries(1, 1, 1), Optional.empty()));
@@ -112,7 +112,7 @@ final class LogWriterTest {
     @Test
     void theEntriesKeptForFollowersAreLimitedInBytes() {
         disk = new SimulatedDisk(simulation.random("disk"));
-        LogWriter writer = writer(newLife(), new LogReplay(AppliedState.NONE), () -> {});
+        LogWriter writer = writer(newLife(), new LogReplay(AppliedState.NONE, Long.MAX_VALUE), () -> {});
         writer.store(new StoreBatch(1, state(1, 1), entries(1, 1, 60), Optional.empty()));
         writer.store(new StoreBatch(2, state(2, 100), entries(2, 41, 100), Optional.empty()));
         simulation.settle();
@@ -134,14 +134,14 @@ final class LogWriterTest {
     void aProtocolsValueSurvivesTheTruncationOfTheLog() {
         HardState withValue = new HardState(1, Optional.empty(), 900, Bytes.utf8("view 3"));
         disk = new SimulatedDisk(simulation.random("disk"));
-        LogWriter writer = writer(newLife(), new LogReplay(AppliedState.NONE), () -> {});
+        LogWriter writer = writer(newLife(), new LogReplay(AppliedState.NONE, Long.MAX_VALUE), () -> {});
         writer.store(new StoreBatch(1, withValue, entries(1, 1, 900), Optional.empty()));
         simulation.settle();
         writer.machineIsDurable(900);
         simulation.settle();
         disk.crash(CrashLoss.ALL_UNSYNCED);
 
-        LogReplay replay = new LogReplay(new AppliedState(900, 1, Membership.EMPTY));
+        LogReplay replay = new LogReplay(new AppliedState(900, 1, Membership.EMPTY), Long.MAX_VALUE);
         open(newLife(), replay);
 
         assertThat(writer.releasedIndex()).isEqualTo(890);
@@ -177,7 +177,7 @@ final class LogWriterTest {
     private RecoveredState crashAt(long step, StoreBatch... batches) {
         disk = new SimulatedDisk(simulation.random("disk"));
         SimulatedRuntime runtime = newLife();
-        LogReplay empty = new LogReplay(AppliedState.NONE);
+        LogReplay empty = new LogReplay(AppliedState.NONE, Long.MAX_VALUE);
         LogWriter writer = writer(runtime, empty, () -> {});
         long first = disk.steps();
         disk.observe(new DiskObserver() {
@@ -196,7 +196,7 @@ final class LogWriterTest {
         }
         disk.observe(new DiskObserver() {});
         disk.crash(CrashLoss.NOTHING);
-        LogReplay replay = new LogReplay(AppliedState.NONE);
+        LogReplay replay = new LogReplay(AppliedState.NONE, Long.MAX_VALUE);
         open(newLife(), replay);
         return replay.recovered();
     }

@@ -10,11 +10,6 @@ import com.google.protobuf.ByteString;
  */
 public record ChangeQuery(
         KeyInterval keys, boolean puts, boolean deletions, long firstRevision, int firstSub, long lastRevision) {
-    /** Puts and deletions of whole revisions. */
-    public static ChangeQuery of(KeyInterval keys, long firstRevision, long lastRevision) {
-        return new ChangeQuery(keys, true, true, firstRevision, 0, lastRevision);
-    }
-
     /** The same query from another position on. */
     public ChangeQuery from(long revision, int sub) {
         return new ChangeQuery(keys, puts, deletions, revision, sub, lastRevision);

@@ -20,6 +20,10 @@ final class PagesTest {
     private static final Pattern EXCERPT =
             Pattern.compile("(<!-- example: (\\w+/\\w+\\.\\w+)#(\\w+) -->\n```\\w+\n).*?```\n", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("/docs/examples/(\\w+)\\.java\\)");
+    private static final Path README = Page.of("README.md").file();
+
+    /** The README shows such a method on one line, which the formatter does not allow in the source. */
+    private static final Pattern ONE_STATEMENT = Pattern.compile("@Override\n +(.*\\{)\n +(.*;)\n +}\n\n");
 
     /** With {@code -Dkvorum.golden.rewrite=true} the pages are made to show what is compiled. */
     @Test
@@ -29,8 +33,11 @@ final class PagesTest {
             LINK.matcher(page.text()).results().forEach(link -> shown.add(link.group(1)));
             String text = EXAMPLE.matcher(page.text()).replaceAll(found -> {
                 shown.add(found.group(1));
-                return Matcher.quoteReplacement("<!-- example: " + found.group(1) + " -->\n```java\n"
-                        + region(EXAMPLES.resolve(found.group(1) + ".java"), "page") + "```\n");
+                String code = region(EXAMPLES.resolve(found.group(1) + ".java"), "page");
+                if (page.file().equals(README)) {
+                    code = ONE_STATEMENT.matcher(code).replaceAll("@Override $1 $2 }\n");
+                }
+                return Matcher.quoteReplacement("<!-- example: " + found.group(1) + " -->\n```java\n" + code + "```\n");
             });
             // A larger example has a package of its own, and regions with names.
             text = EXCERPT.matcher(text)

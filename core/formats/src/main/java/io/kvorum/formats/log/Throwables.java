@@ -2,10 +2,22 @@ package io.kvorum.formats.log;
 
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.function.Consumer;
 
-/** Prepares a plug-in's exceptions for the log. */
+/** Catches a plug-in's exceptions, and prepares them for the log. */
 public final class Throwables {
     private Throwables() {}
+
+    /** Runs a plug-in's code, and passes on the {@link #printable} form of what it throws. An {@link OutOfMemoryError} is not caught. */
+    public static void guard(Runnable code, Consumer<Throwable> onFailure) {
+        try {
+            code.run();
+        } catch (OutOfMemoryError fatal) {
+            throw fatal;
+        } catch (Throwable failure) {
+            onFailure.accept(printable(failure));
+        }
+    }
 
     /**
      * Returns the failure itself, or a substitute with its type's name and stack trace if printing it throws. An exception's

@@ -3,31 +3,25 @@ package io.kvorum.server.hosting;
 import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
-import io.kvorum.spi.runtime.Clock;
+import io.kvorum.formats.log.LogThrottle;
 import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.runtime.NodeRuntime;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Counts the failures of one service, and logs each kind at most once a minute, because timers repeat them. Any thread. */
 final class ServiceFailures {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceFailures.class);
-    private static final long PAUSE_NANOSECONDS = Duration.ofMinutes(1).toNanos();
-    private static final int KINDS_MAX = 256;
 
     private final String name;
     private final String internalText;
-    private final Clock clock;
+    private final LogThrottle throttle;
     private final Metrics.Counter count;
-    private final Map<String, Long> loggedAt = new HashMap<>();
 
     ServiceFailures(String name, NodeRuntime runtime) {
         this.name = name;
         this.internalText = "the service \"" + name + "\" failed; see the member's log";
-        this.clock = runtime.clock();
+        this.throttle = new LogThrottle(runtime.clock()::nanoseconds);
         this.count = runtime.metrics()
                 .counter(
                         "kvorum_service_failures_total",
@@ -65,17 +59,8 @@ final class ServiceFailures {
         }
     }
 
-    private synchronized boolean isDue(String kind) {
+    private boolean isDue(String kind) {
         count.increment();
-        long now = clock.nanoseconds();
-        Long last = loggedAt.get(kind);
-        if (last != null && now - last < PAUSE_NANOSECONDS) {
-            return false;
-        }
-        if (loggedAt.size() >= KINDS_MAX) {
-            loggedAt.clear();
-        }
-        loggedAt.put(kind, now);
-        return true;
+        return throttle.isDue(kind);
     }
 }

@@ -87,15 +87,10 @@ final class ServiceLane {
 
     /** Runs a task at once. On the lane. */
     void run(Runnable work, Consumer<KvorumException> onFailure) {
-        try {
-            asPlugin.accept(work);
-        } catch (KvorumException error) {
-            onFailure.accept(error);
-        } catch (OutOfMemoryError fatal) {
-            throw fatal;
-        } catch (Throwable failure) {
-            onFailure.accept(failures.onException(Throwables.printable(failure)));
-        }
+        Throwables.guard(
+                () -> asPlugin.accept(work),
+                failure -> onFailure.accept(
+                        failure instanceof KvorumException error ? error : failures.onException(failure)));
     }
 
     /** Logs each long task once: when a call or the shutdown must wait for it, or else when it has ended. */

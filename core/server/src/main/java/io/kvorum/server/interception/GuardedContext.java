@@ -11,7 +11,6 @@ import io.kvorum.engine.call.GuardedMemory;
 import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.interceptor.Call;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,17 +28,6 @@ final class GuardedContext extends ForwardingContext {
         super(wrapped, new CancelActions());
     }
 
-    /** Runs an interceptor's code. */
-    static void guard(Runnable code, Consumer<Throwable> onFailure) {
-        try {
-            code.run();
-        } catch (OutOfMemoryError fatal) {
-            throw fatal;
-        } catch (Throwable failure) {
-            onFailure.accept(failure instanceof KvorumException ? failure : Throwables.printable(failure));
-        }
-    }
-
     RequestContext unguarded() {
         return wrapped;
     }
@@ -50,7 +38,7 @@ final class GuardedContext extends ForwardingContext {
     }
 
     private void run(Runnable callback) {
-        guard(callback, failure -> {
+        Throwables.guard(callback, failure -> {
             log(failure);
             Call call = undecided;
             if (call != null) {
@@ -67,7 +55,7 @@ final class GuardedContext extends ForwardingContext {
     /** The call ends as cancelled, so an exception is only logged. */
     @Override
     public Registration onCancel(Runnable action) {
-        return wrapped.onCancel(() -> guard(action, GuardedContext::log));
+        return wrapped.onCancel(() -> Throwables.guard(action, GuardedContext::log));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.error.Retry;
 import io.kvorum.api.error.StatusCode;
 import io.kvorum.engine.call.EndableStream;
+import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.interceptor.Call;
 import io.kvorum.spi.interceptor.Outcome;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ final class InterceptedCall {
 
         void run() {
             guarded.setUndecided(this);
-            GuardedContext.guard(() -> link.interceptor().intercept(this), this::onThrown);
+            Throwables.guard(() -> link.interceptor().intercept(this), this::onThrown);
             if (!decided.get()) {
                 RequestContext.Registration registration =
                         context.onCancel(() -> refuse(ErrorCode.CONTEXT_CANCELED.exception()));
@@ -174,7 +175,7 @@ final class InterceptedCall {
         @Override
         public void onEnd(Consumer<Outcome> listener) {
             // On the apply lane, an exception would stop the member.
-            addListener(result -> GuardedContext.guard(() -> listener.accept(result), this::log));
+            addListener(result -> Throwables.guard(() -> listener.accept(result), this::log));
         }
 
         @Override

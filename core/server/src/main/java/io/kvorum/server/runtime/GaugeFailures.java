@@ -1,11 +1,10 @@
 package io.kvorum.server.runtime;
 
+import io.kvorum.formats.log.LogThrottle;
 import io.kvorum.formats.log.Throwables;
 import io.kvorum.spi.runtime.Clock;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,16 +12,12 @@ import org.slf4j.LoggerFactory;
 /** Counts the samples that gauges fail to give. Logs each metric at most once a minute, because every scrape repeats it. Any thread. */
 final class GaugeFailures {
     private static final Logger LOG = LoggerFactory.getLogger(GaugeFailures.class);
-    private static final long PAUSE_NANOSECONDS = Duration.ofMinutes(1).toNanos();
 
-    private final Clock clock;
-
-    // Guarded by this
-    private final Map<String, Long> loggedAt = new HashMap<>();
-    private long count;
+    private final LogThrottle throttle;
+    private final AtomicLong count = new AtomicLong();
 
     GaugeFailures(Clock clock) {
-        this.clock = clock;
+        this.throttle = new LogThrottle(clock::nanoseconds);
     }
 
     /** Empty if the gauge throws. */
@@ -43,18 +38,12 @@ final class GaugeFailures {
         }
     }
 
-    synchronized long count() {
-        return count;
+    long count() {
+        return count.get();
     }
 
-    private synchronized boolean countAndCheckDue(String name) {
-        count++;
-        long now = clock.nanoseconds();
-        Long last = loggedAt.get(name);
-        if (last != null && now - last < PAUSE_NANOSECONDS) {
-            return false;
-        }
-        loggedAt.put(name, now);
-        return true;
+    private boolean countAndCheckDue(String name) {
+        count.incrementAndGet();
+        return throttle.isDue(name);
     }
 }

@@ -8,6 +8,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
@@ -194,6 +197,20 @@ final class HostedServiceTest {
                 return Files.readAllLines(audit);
             } catch (IOException failure) {
                 throw new AssertionError(failure);
+            }
+        }
+
+        @Test
+        void r392_theHealthServiceReportsTheServiceButNotThoseOfEtcd() {
+            HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(channel);
+            HealthCheckRequest.Builder request = HealthCheckRequest.newBuilder().setService("probe.Probe");
+
+            assertThat(health.check(request.build()).getStatus()).isEqualTo(ServingStatus.SERVING);
+            assertThat(health.watch(request.build()).next().getStatus()).isEqualTo(ServingStatus.SERVING);
+            for (String unknown : List.of("queue.Queue", "etcdserverpb.KV")) {
+                assertThatThrownBy(
+                                () -> health.check(request.setService(unknown).build()))
+                        .hasMessageContaining("NOT_FOUND");
             }
         }
 

@@ -5,7 +5,6 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.kvorum.api.NodeHealth;
 import io.kvorum.api.rpc.Services;
 import io.kvorum.spi.ComponentException;
 import io.kvorum.spi.client.ClientTransport;
@@ -74,7 +73,7 @@ final class GrpcClientTransport implements ClientTransport {
 
     @Override
     public void serve(Services services) {
-        HealthService health = new HealthService(services.find(NodeHealth.class));
+        HealthService health = new HealthService(services);
         List<ServedMethod<?, ?>> methods = new ServerMethods(environment).of(services, health);
         if (stack == Http2Stack.GRPC_JAVA) {
             server = startLibrary(methods);

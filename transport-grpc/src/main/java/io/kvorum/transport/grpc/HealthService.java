@@ -10,11 +10,15 @@ import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.rpc.EtcdRpcs;
+import io.kvorum.api.rpc.Services;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * gRPC's own health service (R392): the server as a whole, named by the empty text, serves from the moment its port
- * does; other names are unknown. A learner refuses to be asked, so that clients turn to a voter (R284).
+ * does, and so does each service that etcd lacks; other names are unknown. A learner refuses to be asked, so that clients turn to a voter (R284).
  */
 final class HealthService {
     static final ServiceDescriptor DESCRIPTOR = HealthProto.getDescriptor().findServiceByName("Health");
@@ -23,9 +27,14 @@ final class HealthService {
     private static final HealthCheckResponse SERVICE_UNKNOWN = status(ServingStatus.SERVICE_UNKNOWN);
 
     private final Optional<NodeHealth> node;
+    private final Set<String> names = new HashSet<>(Set.of(""));
 
-    HealthService(Optional<NodeHealth> node) {
-        this.node = node;
+    HealthService(Services services) {
+        this.node = services.find(NodeHealth.class);
+        services.rpcs().stream()
+                .filter(rpc -> services.find(rpc.service()).isPresent())
+                .forEach(rpc -> names.add(rpc.method().getService().getFullName()));
+        EtcdRpcs.ALL.forEach(rpc -> names.remove(rpc.method().getService().getFullName()));
     }
 
     /** As for every other RPC (R284, R187). For clients that probe, a stalled or lagging member counts as having no leader. */
@@ -44,7 +53,7 @@ final class HealthService {
         Optional<ErrorCode> refusal = refusal(context);
         if (refusal.isPresent()) {
             reply.fail(refusal.get().exception());
-        } else if (request.getService().isEmpty()) {
+        } else if (names.contains(request.getService())) {
             reply.complete(SERVING);
         } else {
             reply.fail(ErrorCode.UNKNOWN_SERVICE.exception());
@@ -57,7 +66,7 @@ final class HealthService {
         if (refusal.isPresent()) {
             sink.fail(refusal.get().exception());
         } else {
-            sink.offer(request.getService().isEmpty() ? SERVING : SERVICE_UNKNOWN);
+            sink.offer(names.contains(request.getService()) ? SERVING : SERVICE_UNKNOWN);
         }
     }
 

@@ -90,7 +90,7 @@ final class WaitingCallsTest {
                 .filteredOn(line -> line.contains("trial.Trial.Write"))
                 .map(line -> line.replaceAll(".*\"user\":\"(\\w*)\",\"result\":\"(\\w+)\".*", "$1 $2"))
                 .as("the refused stream, and the request and the end of the other")
-                .containsExactlyInAnyOrder(" INVALID_ARGUMENT", "ann OK", "ann OK");
+                .containsExactlyInAnyOrder(" INVALID_ARGUMENT", "ann RECEIVED", "ann OK");
     }
 
     @Test
@@ -122,7 +122,7 @@ final class WaitingCallsTest {
         }
 
         assertThat(Files.readAllLines(audit))
-                .filteredOn(line -> line.matches(".*trial.Trial.Write.*\"user\":\"ann\",\"result\":\"OK\".*"))
+                .filteredOn(line -> line.matches(".*trial.Trial.Write.*\"user\":\"ann\",\"result\":\"RECEIVED\".*"))
                 .as("the requests before and after the expiry")
                 .hasSizeGreaterThanOrEqualTo(3);
     }

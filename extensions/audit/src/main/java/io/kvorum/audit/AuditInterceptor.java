@@ -85,7 +85,12 @@ record AuditInterceptor(AuditLog log, Clock clock, Map<RequestContext, String> s
                 call.kind() == Call.Kind.STREAM_REQUEST ? streamUsers.getOrDefault(call.context(), "") : call.user();
         return outcome -> {
             line.text("user", user.isEmpty() ? call.user() : user);
-            writeResult(line, outcome);
+            if (call.kind() == Call.Kind.STREAM_REQUEST && outcome.error().isEmpty()) {
+                // The service has not handled the request yet, and responses do not name their requests.
+                line.text("result", "RECEIVED");
+            } else {
+                writeResult(line, outcome);
+            }
             log.add(line.end());
         };
     }

@@ -30,6 +30,7 @@ import io.kvorum.engine.join.Joins;
 import io.kvorum.engine.maintenance.AutomaticCompaction;
 import io.kvorum.engine.progress.Condition;
 import io.kvorum.engine.progress.ProgressMonitor;
+import io.kvorum.engine.progress.Responsibility;
 import io.kvorum.engine.read.CaughtUp;
 import io.kvorum.engine.read.ReadGate;
 import io.kvorum.engine.v2.ExpiryRounds;
@@ -391,6 +392,11 @@ public final class Engine {
     /** Reports whether this member leads. */
     public Leadership leadership() {
         return leadership;
+    }
+
+    /** Decides which member does the background work of the plug-ins' services. */
+    public Responsibility responsibility() {
+        return core.progress.responsibility();
     }
 
     /** This engine's RPCs behind its filters, to which a server may add both. After {@link #start}. */

@@ -34,7 +34,11 @@ final class PeerReports implements PeerReceiver {
     }
 
     void broadcast(MemberProgress own) {
-        Bytes message = Bytes.wrap(own.toByteArray());
+        // Receivers would ignore the whole report.
+        MemberProgress fitting = own.getSerializedSize() > REPORT_BYTES_MAX
+                ? own.toBuilder().clearServices().build()
+                : own;
+        Bytes message = Bytes.wrap(fitting.toByteArray());
         cluster.view().members().stream()
                 .map(member -> new MemberId(member.getID()))
                 .filter(id -> !id.equals(self))

@@ -3,6 +3,7 @@ package io.kvorum.engine.progress;
 import io.kvorum.api.etcdserverpb.AlarmMember;
 import io.kvorum.api.etcdserverpb.AlarmType;
 import io.kvorum.api.kvorumpb.MemberProgress;
+import io.kvorum.api.kvorumpb.ServiceNames;
 import io.kvorum.engine.component.Component;
 import io.kvorum.engine.config.EngineConfig;
 import io.kvorum.engine.divergence.Divergence;
@@ -57,6 +58,7 @@ public final class ProgressMonitor implements Component {
     private final ClusterState cluster;
     private final BooleanSupplier leaderKnown;
     private final Succession succession;
+    private final Responsibility responsibility;
     private final long leaderlessTicksMax;
     private final StateMemory memory;
     private final PeerReports peers;
@@ -90,6 +92,7 @@ public final class ProgressMonitor implements Component {
     private long spacelessTicks;
     private MemberCondition reportedToConsensus = MemberCondition.UNKNOWN;
     private Fitness reportedToPeers = Fitness.FIT;
+    private ServiceNames reportedServices = ServiceNames.getDefaultInstance();
 
     /** The latest sample, while this member is a follower that sends reports. */
     private @Nullable MemberProgress followerReport;
@@ -136,6 +139,8 @@ public final class ProgressMonitor implements Component {
         PeerChannel channel = transport.channel(PeerReports.CHANNEL);
         this.peers = new PeerReports(self, cluster, channel);
         this.succession = new Succession(self, cluster, transport, peers);
+        this.responsibility = new Responsibility(
+                self, cluster, peers, peer -> succession.connectedSince(peer) != 0, runtime.metrics());
         channel.receive(peers);
         runtime.metrics()
                 .gauge(
@@ -183,6 +188,12 @@ public final class ProgressMonitor implements Component {
     public Condition condition() {
         return condition;
     }
+
+    /** Any thread. */
+    public Responsibility responsibility() {
+        return responsibility;
+    }
+
     /** Why this member is stalled; empty if it is not. Any thread. */
     public Optional<String> stall() {
         return condition.stall();
@@ -264,10 +275,12 @@ public final class ProgressMonitor implements Component {
         MemberProgress own = sample(sources, log, ranking)
                 .addAllFingerprints(divergenceCheck.fingerprints())
                 .setDiverged(divergence.isDiverged())
+                .setServices(canWork(consensus) ? responsibility.runningServices() : ServiceNames.getDefaultInstance())
                 .build();
         publish(assess(own, log, ranking, divergence));
         reportToConsensus(consensus, log);
         reportToPeers(consensus, own);
+        responsibility.update(status.leader(), own);
         boolean follows = status.role() != ConsensusStatus.Role.LEADER
                 && consensus.readOnlyReason().isEmpty();
         followerReport = follows ? own : null;
@@ -279,6 +292,15 @@ public final class ProgressMonitor implements Component {
         memory.update(peers);
         listener.accept(condition);
         runtime.schedule(lane, interval, () -> tick(sources, listener));
+    }
+
+    /** A member that would refuse its services' inner calls leaves their background work to others. */
+    private boolean canWork(Consensus consensus) {
+        return serving
+                && !condition.leaderLost()
+                && !condition.lagging()
+                && !isCorrupt(self)
+                && consensus.readOnlyReason().isEmpty();
     }
 
     private MemberProgress.Builder sample(Sources sources, LogProgress log, List<Condition.Peer> ranking) {
@@ -370,8 +392,10 @@ public final class ProgressMonitor implements Component {
     private void reportToPeers(Consensus consensus, MemberProgress own) {
         boolean due = ticks % PERIOD_TICKS == 0;
         Fitness fitness = Succession.fitness(own);
-        if ((due || fitness != reportedToPeers) && consensus.readOnlyReason().isEmpty()) {
+        boolean changed = fitness != reportedToPeers || !own.getServices().equals(reportedServices);
+        if ((due || changed) && consensus.readOnlyReason().isEmpty()) {
             reportedToPeers = fitness;
+            reportedServices = own.getServices();
             peers.broadcast(own);
         }
         if (due) {

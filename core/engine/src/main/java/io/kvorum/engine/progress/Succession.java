@@ -60,12 +60,17 @@ final class Succession {
     }
 
     private Candidate candidate(MemberId id, ConsensusStatus status, long commit) {
-        long connectedSince = transport
-                .peerState(id)
-                .map(PeerState::connectedSinceNanoseconds)
-                .orElse(0L);
+        long connectedSince = connectedSince(id);
         boolean behind = status.peers().stream().anyMatch(peer -> peer.id().equals(id) && peer.matchIndex() < commit);
         return new Candidate(id, connectedSince == 0 ? Fitness.UNFIT : fitness(reports.of(id)), behind, connectedSince);
+    }
+
+    /** 0 if the peer is not connected. */
+    long connectedSince(MemberId peer) {
+        return transport
+                .peerState(peer)
+                .map(PeerState::connectedSinceNanoseconds)
+                .orElse(0L);
     }
 
     void transfer(Consensus consensus, MemberId target, String reason) {

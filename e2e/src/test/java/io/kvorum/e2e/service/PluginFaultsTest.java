@@ -37,6 +37,7 @@ import io.kvorum.spi.runtime.Metrics;
 import io.kvorum.spi.service.Service;
 import io.kvorum.spi.service.ServiceContext;
 import io.kvorum.spi.service.ServiceFactory;
+import io.kvorum.spi.service.Stages;
 import java.io.OutputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -160,6 +161,13 @@ final class PluginFaultsTest {
         RUNNING.put(
                 "service ServiceContext.onLeadership(callback)",
                 member -> member.service.onLeadership(leading -> member.plugin.fail()));
+        RUNNING.put(
+                "service ServiceContext.onResponsibility(callback)",
+                member -> member.service.onResponsibility(responsible -> member.plugin.fail()));
+        RUNNING.put(
+                "service ServiceContext.repeatWhileResponsible(callback)",
+                member -> member.service.repeatWhileResponsible(
+                        Duration.ofMillis(10), () -> CompletableFuture.runAsync(member.plugin::fail, Runnable::run)));
 
         RUNNING.put(
                 "interceptor Interceptor.intercept",
@@ -329,6 +337,20 @@ final class PluginFaultsTest {
 
         assertThat(member.plugin.hasThrown()).isTrue();
         assertThat(member.member.stopped()).isCompleted();
+    }
+
+    @Test
+    void aFaultInTheStageOfAMethodFailsOnlyItsCall() {
+        try (FaultyMember member = new FaultyMember(new FaultyPlugin("nowhere", new Error()))) {
+            Kv kv = member.service.services().find(Kv.class).orElseThrow();
+            Rpc.Unary<Kv, PutRequest, StringValue> method = Stages.unary(
+                    (keys, call, put) -> Stages.call(keys::put, call, put).thenApply(stored -> {
+                        throw new IllegalStateException("not implemented");
+                    }));
+
+            failsInService(member, (call, reply) -> method.call(kv, call, PUT, reply));
+            member.assertServesOthers();
+        }
     }
 
     @Test

@@ -14,11 +14,13 @@ import io.kvorum.api.authpb.UserAddOptions;
 import io.kvorum.api.error.ErrorCode;
 import io.kvorum.api.etcdserverpb.AuthUserAddRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
+import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import io.kvorum.e2e.Http;
 import io.kvorum.spi.client.ClientCall;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.NodeRuntime;
+import io.kvorum.spi.service.Stages;
 import io.kvorum.tck.Await;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The rules for the context that the server gives a service (SVC-6 to SVC-10), with two services and authentication enabled. */
+/** The rules for the context that the server gives a service (SVC-6 to SVC-10, and SVC-17), with two services and authentication enabled. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ServiceContextTest {
     private static final StringValue KEY = StringValue.of("k");
@@ -108,6 +110,22 @@ final class ServiceContextTest {
         });
 
         assertThat(Await.result(late)).isSameAs(onThreadOf(first, Thread::currentThread));
+    }
+
+    @Test
+    void svc17_theLeaderIsResponsibleAndItsStagesCompleteOnTheServicesThread() {
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        RangeRequest read = RangeRequest.newBuilder().setKey(PUT.getKey()).build();
+        RequestContext ann = member.as("ann");
+        Cancellable work = first.context.repeatWhileResponsible(
+                Duration.ofMillis(1),
+                () -> Stages.of(reply -> first.services.call(ann, read, reply))
+                        .thenRun(() -> thread.complete(Thread.currentThread())));
+
+        assertThat(Await.result(thread)).isSameAs(onThreadOf(first, Thread::currentThread));
+        work.cancel();
+        assertThat(Http.metric(member.member().clientEndpoint(), "kvorum_service_responsible.*first.*"))
+                .isEqualTo(1);
     }
 
     @Test

@@ -7,8 +7,10 @@ import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.LaneKind;
 import io.kvorum.spi.runtime.NodeRuntime;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What the server provides to a service. Safe for any thread. The default methods are for tests: they describe a member
@@ -65,11 +67,38 @@ public interface ServiceContext {
     /**
      * Tells a listener, on the service's thread, whether this member is the leader, and then each time that changes (SVC-7). A member that
      * is cut off learns late that it was replaced, so two members can do a leader's work at once: guard its writes with comparisons.
+     * The leader may lack the service, so use {@link #onResponsibility} for background work.
      *
      * @since 1.15
      */
     default void onLeadership(Consumer<Boolean> listener) {
         executor().execute(() -> listener.accept(false));
+    }
+
+    /**
+     * Tells a listener, on the service's thread, whether this member is responsible for the service's background work, and then each time
+     * that changes (SVC-17). That member is the leader if it runs the service, and otherwise the running voter with the lowest ID that does.
+     * Two members can be responsible at once, so guard the work's writes with comparisons.
+     *
+     * @since 1.16
+     */
+    default void onResponsibility(Consumer<Boolean> listener) {
+        onLeadership(listener);
+    }
+
+    /**
+     * Starts background work on the service's thread after each interval, if this member is {@linkplain #onResponsibility responsible} and
+     * the stage of the previous run has completed. An exception of the work or its stage is logged, and does not end the repetition. Call it
+     * once for each kind of work, usually in the factory.
+     *
+     * @throws IllegalArgumentException if the interval is not positive
+     * @since 1.16
+     */
+    default Cancellable repeatWhileResponsible(Duration interval, Supplier<? extends CompletionStage<?>> work) {
+        BackgroundWork task = new BackgroundWork(this, work);
+        Cancellable timer = repeat(interval, task);
+        onResponsibility(task::setResponsible);
+        return timer;
     }
 
     /**

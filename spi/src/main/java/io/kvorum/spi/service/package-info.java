@@ -29,6 +29,8 @@
  * <tr><td>SVC-12</td><td>Calls that are pending in one method do not cause calls of another method to be refused.</td></tr>
  * <tr><td>SVC-16</td><td>Gauges are computed on the service's thread. A gauge that throws an exception loses only its sample, and a blocked
  * service does not block {@code /metrics}.</td></tr>
+ * <tr><td>SVC-17</td><td>While a cluster has a leader that reports its services, and a running voter has the service, one such voter
+ * becomes responsible for its background work. Listeners are called as in SVC-7.</td></tr>
  * </table>
  */
 @NullMarked

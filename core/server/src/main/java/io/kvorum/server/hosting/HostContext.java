@@ -6,6 +6,7 @@ import io.kvorum.engine.Engine;
 import io.kvorum.engine.auth.KnownCaller;
 import io.kvorum.engine.call.Calls;
 import io.kvorum.engine.call.KnownContext;
+import io.kvorum.engine.progress.ServiceDuty;
 import io.kvorum.server.runtime.ThreadedNodeRuntime;
 import io.kvorum.spi.runtime.Cancellable;
 import io.kvorum.spi.runtime.NodeRuntime;
@@ -24,6 +25,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
     final ServiceLane lane;
     private final NodeRuntime runtime;
     private final Engine engine;
+    private final ServiceDuty duty;
     private final InnerCalls innerCalls;
     private final Services services;
     private final RequestContext ownContext;
@@ -42,6 +44,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
                 runtime.metricsConfinedTo(
                         "the service \"" + lane.name + "\"", this::computeGauges, lane.failures::count));
         this.engine = engine;
+        this.duty = engine.responsibility().add(lane.name);
         this.innerCalls = new InnerCalls(lane, own);
         this.services = builtIn.behind(innerCalls).services().build().withFallback(() -> allServices);
         // The token proves nothing. It is there for services that tell their callers apart by their tokens.
@@ -56,6 +59,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
 
     /** After all services have been published. */
     void start() {
+        duty.setRunning(true);
         executor().execute(() -> {
             List<Runnable> due = early == null ? List.of() : early;
             early = null;
@@ -114,7 +118,17 @@ final class HostContext implements ServiceContext, AutoCloseable {
 
     @Override
     public void onLeadership(Consumer<Boolean> listener) {
-        engine.leadership().listen(leading -> executor().execute(() -> whileOpen(() -> listener.accept(leading))));
+        duty.noteLeadershipListener();
+        engine.leadership().listen(onLane(listener));
+    }
+
+    @Override
+    public void onResponsibility(Consumer<Boolean> listener) {
+        duty.listen(onLane(listener));
+    }
+
+    private Consumer<Boolean> onLane(Consumer<Boolean> listener) {
+        return state -> executor().execute(() -> whileOpen(() -> listener.accept(state)));
     }
 
     @Override
@@ -130,6 +144,7 @@ final class HostContext implements ServiceContext, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        duty.setRunning(false);
         lane.warnIfBlocked();
     }
 }

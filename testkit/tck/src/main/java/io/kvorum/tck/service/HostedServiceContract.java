@@ -45,7 +45,7 @@ public abstract class HostedServiceContract extends ServiceContract {
 
     /**
      * A request for each method, by its name in the {@code .proto} file. After {@link #prepare}, a unary one must succeed five times, and
-     * that of a stream must cause a response. A stream of requests gets its sample once.
+     * that of a stream must cause a response. A stream of requests gets its sample once, and for SVC-3 three times, which may fail it.
      */
     @Override
     protected abstract Map<String, Message> sampleRequests();
@@ -156,6 +156,26 @@ public abstract class HostedServiceContract extends ServiceContract {
                             .as("the responses of %s to a user without roles", rpc.fullName())
                             .isEmpty();
                 }
+            }
+        });
+    }
+
+    @Test
+    void required_svc3_aStreamRespondsOnlyWithResultsOfItsCaller() {
+        forEachStream((rpc, request) -> {
+            MemberHost host = create();
+            try {
+                // The guest comes first, so that all results until then were obtained for it.
+                for (String user : List.of(MemberHost.GUEST, ALICE)) {
+                    assertThat(host.exercise(rpc, request, user).leaked())
+                            .as(
+                                    "the responses of %s to the user %s that follow an inner call with another context, such as ownContext()",
+                                    rpc.fullName(), user)
+                            .isEmpty();
+                }
+            } finally {
+                // A repeated sample may break other rules.
+                host.discard();
             }
         });
     }

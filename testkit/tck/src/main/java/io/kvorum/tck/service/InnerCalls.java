@@ -6,11 +6,13 @@ import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.Watch;
 import io.kvorum.api.error.ErrorCode;
+import io.kvorum.api.error.KvorumException;
 import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.Services;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,14 +42,17 @@ final class InnerCalls {
     private final List<Call> calls = new CopyOnWriteArrayList<>();
     private final Executor lane;
     private final List<BooleanSupplier> streamsAreOpen = new CopyOnWriteArrayList<>();
-    private final ThreadLocal<Boolean> forCaller = ThreadLocal.withInitial(() -> false);
+    private final CallerTracker callers;
+    private final PendingWork pending;
     private volatile Predicate<RequestContext> isOwn = context -> false;
     private volatile Predicate<Call> failing = call -> false;
     private volatile ErrorCode error = ErrorCode.TIMEOUT;
     private volatile boolean usedKeys;
 
-    InnerCalls(Executor lane) {
+    InnerCalls(Executor lane, CallerTracker callers, PendingWork pending) {
         this.lane = lane;
+        this.callers = callers;
+        this.pending = pending;
     }
 
     List<Call> calls() {
@@ -64,17 +69,6 @@ final class InnerCalls {
         isOwn = context -> context.token().equals(own.token());
     }
 
-    /** Runs a part of a caller's call. */
-    void forCaller(Runnable task) {
-        boolean before = forCaller.get();
-        forCaller.set(true);
-        try {
-            task.run();
-        } finally {
-            forCaller.set(before);
-        }
-    }
-
     /** Whether a call needed a permission for keys. */
     boolean usedKeys() {
         return usedKeys;
@@ -86,6 +80,7 @@ final class InnerCalls {
 
     void forget() {
         calls.clear();
+        callers.forget();
         usedKeys = false;
     }
 
@@ -122,23 +117,27 @@ final class InnerCalls {
 
     /** Records a call, and replaces its reply or sink, which is the last argument. Returns false if it has failed the call. */
     private boolean proceeds(Object[] arguments, boolean keys) {
-        if (!(arguments[0] instanceof RequestContext context) || (isOwn.test(context) && !forCaller.get())) {
+        if (!(arguments[0] instanceof RequestContext context)) {
             return true;
         }
+        boolean recorded = !isOwn.test(context) || callers.isForCaller();
         int last = arguments.length - 1;
-        if (keys) {
+        if (keys && recorded) {
             usedKeys = true;
         }
         if (arguments[last] instanceof Sink<?> sink) {
-            arguments[last] = counted(context, sink);
+            Sink<?> tracked = new Callbacks(context, keys).of(sink);
+            arguments[last] = recorded ? counted(context, tracked) : tracked;
         } else if (last == 2 && arguments[last] instanceof Reply<?> reply) {
-            Call call = new Call(calls.size(), context.token(), arguments[1]);
-            calls.add(call);
-            Reply<?> later = onLane(reply);
+            Reply<?> later = new Callbacks(context, keys).of(reply, recorded ? lane : Runnable::run);
             arguments[last] = later;
-            if (failing.test(call)) {
-                later.fail(error.exception());
-                return false;
+            if (recorded) {
+                Call call = new Call(calls.size(), context.token(), arguments[1]);
+                calls.add(call);
+                if (failing.test(call)) {
+                    later.fail(error.exception());
+                    return false;
+                }
             }
         }
         return true;
@@ -158,9 +157,66 @@ final class InnerCalls {
                 });
     }
 
-    private <A> Reply<A> onLane(Reply<A> reply) {
-        return Reply.of(
-                response -> lane.execute(() -> forCaller(() -> reply.complete(response))),
-                failure -> lane.execute(() -> forCaller(() -> reply.fail(failure))));
+    /** Runs the callbacks of one inner call for the caller that has caused it. */
+    private final class Callbacks {
+        private final Executor results;
+        private final Executor ends;
+
+        Callbacks(RequestContext context, boolean keys) {
+            Executor sameCause = callers.callbacks();
+            if (keys) {
+                // Other calls, such as those for a lock, may wait for long.
+                PendingWork.Item item = pending.add(Duration.ZERO);
+                results = ending(item, callers.resultsOf(context));
+                ends = ending(item, sameCause);
+            } else {
+                results = sameCause;
+                ends = sameCause;
+            }
+        }
+
+        private static Executor ending(PendingWork.Item item, Executor cause) {
+            return callback -> {
+                item.end();
+                cause.execute(callback);
+            };
+        }
+
+        <A> Reply<A> of(Reply<A> reply, Executor thread) {
+            return Reply.of(
+                    response -> thread.execute(() -> results.execute(() -> reply.complete(response))),
+                    failure -> thread.execute(() -> ends.execute(() -> reply.fail(failure))));
+        }
+
+        <A> Sink<A> of(Sink<A> sink) {
+            return new Sink<>() {
+                @Override
+                public boolean offer(A element) {
+                    AtomicBoolean taken = new AtomicBoolean();
+                    results.execute(() -> taken.set(sink.offer(element)));
+                    return taken.get();
+                }
+
+                @Override
+                public boolean isReady() {
+                    return sink.isReady();
+                }
+
+                @Override
+                public void onReady(Runnable signal) {
+                    sink.onReady(signal);
+                }
+
+                @Override
+                public void complete() {
+                    ends.execute(sink::complete);
+                }
+
+                @Override
+                public void fail(KvorumException failure) {
+                    ends.execute(() -> sink.fail(failure));
+                }
+            };
+        }
     }
 }

@@ -21,8 +21,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +63,34 @@ final class MemberHost extends ServiceUnderTest {
 
     /** Opens a stream and sends its request. Open the next one only when this one has reached the service, or has ended. */
     StreamCall open(Rpc<?, ?, ?> rpc, Message request, String user, boolean ready) {
-        StreamCall stream = new StreamCall(tokenOf(user), ready, lane);
+        StreamCall stream = start(rpc, request, user, ready);
+        if (!rpc.method().isServerStreaming()) {
+            stream.halfClose();
+        }
+        return stream;
+    }
+
+    private StreamCall start(Rpc<?, ?, ?> rpc, Message request, String user, boolean ready) {
+        StreamCall stream = new StreamCall(tokenOf(user), !user.equals(GUEST), ready, lane, callers);
         streams.add(stream);
         stream.start(member.services(), rpc, request);
+        return stream;
+    }
+
+    /** Causes each callback of a stream, and lets the service finish its work after each. */
+    StreamCall exercise(Rpc<?, ?, ?> rpc, Message request, String user) {
+        StreamCall stream = start(rpc, request, user, false);
+        Runnable send = () -> stream.request(request);
+        List<Runnable> steps = rpc.call() instanceof Rpc.BothWays
+                ? List.of(stream::awaitService, stream::resume, send, send, stream::halfClose)
+                : List.of(stream::awaitService, stream::resume);
+        for (Runnable step : steps) {
+            if (!stream.hasEnded()) {
+                step.run();
+                pending.await(lane);
+            }
+        }
+        stream.cancel();
         return stream;
     }
 
@@ -97,10 +124,15 @@ final class MemberHost extends ServiceUnderTest {
         member.call(rpc.fullName(), token, request, Reply.of(ends::add, ends::add));
     }
 
-    @Override
-    void stop() {
+    /** Stops the member without the checks of {@link #close}. */
+    void discard() {
         streams.forEach(StreamCall::cancel);
         member.close();
+    }
+
+    @Override
+    void stop() {
+        discard();
         assertThat(streams)
                 .as("what a stream did after its end")
                 .flatMap(StreamCall::afterTheEnd)
@@ -150,24 +182,27 @@ final class MemberHost extends ServiceUnderTest {
             S target = rpc.service().cast(service());
             Rpc.Call<Service, Q, A> call;
             if (rpc.call() instanceof Rpc.Unary<S, Q, A> method) {
-                call = (Rpc.Unary<Service, Q, A>) (self, caller, request, reply) ->
-                        inner().forCaller(() -> method.call(target, caller, request, counted(reply)));
+                call = (Rpc.Unary<Service, Q, A>) (self, caller, request, reply) -> {
+                    List<Object> ends = newEnding();
+                    callers.enter(
+                            () -> ends.isEmpty() && !caller.cancelled(),
+                            () -> method.call(target, caller, request, counted(reply, ends)));
+                };
             } else if (rpc.call() instanceof Rpc.ServerStream<S, Q, A> method) {
                 call = (Rpc.ServerStream<Service, Q, A>) (self, caller, request, sink) ->
-                        inner().forCaller(() -> method.call(target, caller, request, observed(caller, sink)));
+                        enterStream(caller, sink, observed -> method.call(target, caller, request, observed));
             } else {
                 call = (Rpc.BothWays<Service, Q, A>) (self, caller, sink) -> {
                     List<ClientStream<Q>> opened = new ArrayList<>();
                     Rpc.BothWays<S, Q, A> method = (Rpc.BothWays<S, Q, A>) rpc.call();
-                    inner().forCaller(() -> opened.add(method.open(target, caller, observed(caller, sink))));
+                    enterStream(caller, sink, observed -> opened.add(method.open(target, caller, observed)));
                     return opened.get(0);
                 };
             }
             return new Rpc<>(rpc.method(), Service.class, rpc.need(), rpc.request(), call, rpc.paths());
         }
 
-        private <A> Reply<A> counted(Reply<A> reply) {
-            List<Object> ends = newEnding();
+        private <A> Reply<A> counted(Reply<A> reply, List<Object> ends) {
             return Reply.of(
                     response -> {
                         ends.add(response);
@@ -180,12 +215,14 @@ final class MemberHost extends ServiceUnderTest {
         }
 
         /** A stream that the service opens to itself is not observed. */
-        private <A> Sink<A> observed(RequestContext caller, Sink<A> sink) {
-            return streams.stream()
-                    .filter(StreamCall::awaitsService)
-                    .reduce((earlier, later) -> later)
-                    .map(stream -> stream.observe(caller, sink))
-                    .orElse(sink);
+        private <A> void enterStream(RequestContext caller, Sink<A> sink, Consumer<Sink<A>> method) {
+            Optional<StreamCall> stream =
+                    streams.stream().filter(StreamCall::awaitsService).reduce((earlier, later) -> later);
+            callers.enter(
+                    () -> !caller.cancelled()
+                            && stream.filter(StreamCall::hasEnded).isEmpty(),
+                    () -> method.accept(
+                            stream.map(call -> call.observe(caller, sink)).orElse(sink)));
         }
 
         @Override

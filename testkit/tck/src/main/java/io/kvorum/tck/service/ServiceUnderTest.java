@@ -27,7 +27,9 @@ abstract class ServiceUnderTest implements AutoCloseable {
     /** The service's thread. An exception in one of its tasks fails the test. */
     final Executor lane = task -> execute(() -> run(task));
 
-    private final InnerCalls inner = new InnerCalls(lane);
+    final CallerTracker callers = new CallerTracker();
+    final PendingWork pending = new PendingWork();
+    private final InnerCalls inner = new InnerCalls(lane, callers, pending);
 
     abstract Service service();
 
@@ -48,8 +50,12 @@ abstract class ServiceUnderTest implements AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException fault) {
-            firstFault.compareAndSet(null, fault);
+            noteFault(fault);
         }
+    }
+
+    void noteFault(RuntimeException fault) {
+        firstFault.compareAndSet(null, fault);
     }
 
     /** A list for the responses and errors that end one call. */

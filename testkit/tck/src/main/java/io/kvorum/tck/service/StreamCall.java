@@ -20,10 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** One call of a streaming method: what the service does with its sink, and how the stream ends for the client. */
 final class StreamCall {
     private final CancellableContext context;
+    private final boolean hasPermission;
     private final Executor lane;
+    private final CallerTracker callers;
     private final List<Object> responses = new CopyOnWriteArrayList<>();
     private final List<Object> refused = new CopyOnWriteArrayList<>();
+    private final List<Object> leaked = new CopyOnWriteArrayList<>();
     private final List<String> afterTheEnd = new CopyOnWriteArrayList<>();
+    private Optional<ClientStream<Message>> requests = Optional.empty();
     private volatile Runnable readySignal = () -> {};
     private volatile @Nullable KvorumException error;
     private volatile String method = "";
@@ -33,10 +37,12 @@ final class StreamCall {
     private volatile boolean ended;
 
     /** @param ready false for a client that reads nothing until {@link #resume} */
-    StreamCall(String token, boolean ready, Executor lane) {
+    StreamCall(String token, boolean hasPermission, boolean ready, Executor lane, CallerTracker callers) {
         this.context = new CancellableContext(Optional.of(token), new CancelActions());
+        this.hasPermission = hasPermission;
         this.ready = ready;
         this.lane = lane;
+        this.callers = callers;
     }
 
     void start(Services member, Rpc<?, ?, ?> rpc, Message request) {
@@ -46,16 +52,26 @@ final class StreamCall {
             ended = true;
         });
         if (rpc.call() instanceof Rpc.BothWays) {
-            ClientStream<Message> requests =
+            ClientStream<Message> opened =
                     member.bothWays(rpc.fullName(), context, InMemoryMember.responseParser(rpc), client);
-            context.onCancel(requests::close);
-            requests.request(request);
-            if (!rpc.method().isServerStreaming()) {
-                requests.halfClose();
-            }
+            context.onCancel(opened::close);
+            requests = Optional.of(opened);
+            opened.request(request);
         } else {
             member.serverStream(rpc.fullName(), context, request, InMemoryMember.responseParser(rpc), client);
         }
+    }
+
+    void request(Message request) {
+        requests.orElseThrow().request(request);
+    }
+
+    void halfClose() {
+        requests.orElseThrow().halfClose();
+    }
+
+    void awaitService() {
+        await(() -> reachedService, "to reach the service");
     }
 
     void awaitResponseOrEnd() {
@@ -92,6 +108,23 @@ final class StreamCall {
         return refused;
     }
 
+    /** The responses, taken or refused, that come from keys which another identity has obtained. */
+    List<Object> leaked() {
+        return leaked;
+    }
+
+    /** A caller with permissions may share the results of background work, because the service may have checked its access first. */
+    private boolean isLeaking() {
+        boolean foreign = callers.handlesResultOfOtherThan(context.token());
+        return hasPermission
+                ? foreign && callers.isForCaller()
+                : foreign || callers.hasResultOfOtherThan(context.token());
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
     List<String> afterTheEnd() {
         return afterTheEnd;
     }
@@ -113,6 +146,9 @@ final class StreamCall {
             @Override
             public boolean offer(A response) {
                 noteIfClosed("offer");
+                if (!closed && !call.cancelled() && isLeaking()) {
+                    leaked.add(response);
+                }
                 boolean taken = ready && sink.offer(response);
                 (taken ? responses : refused).add(response);
                 if (!taken) {

@@ -3,7 +3,6 @@ package io.kvorum.docs.queue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.kvorum.api.Kv;
-import io.kvorum.api.Reply;
 import io.kvorum.api.RequestContext;
 import io.kvorum.api.Sink;
 import io.kvorum.api.Watch;
@@ -28,8 +27,11 @@ import io.kvorum.api.rpc.Rpc;
 import io.kvorum.api.rpc.RpcService;
 import io.kvorum.spi.service.Service;
 import io.kvorum.spi.service.ServiceContext;
+import io.kvorum.spi.service.Stages;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
@@ -44,69 +46,57 @@ final class QueueService implements Service {
     private final ServiceContext context;
     private final Kv kv;
     private long sequence;
-    private boolean leader;
-    private boolean reaping;
 
     // region start
     QueueService(ServiceContext context) {
         this.context = context;
         this.kv = context.services().find(Kv.class).orElseThrow();
-        context.onLeadership(leading -> leader = leading);
-        context.repeat(Duration.ofSeconds(1), () -> {
-            if (!reaping) {
-                reap();
-            }
-        });
+        context.repeatWhileResponsible(Duration.ofSeconds(1), this::reap);
     }
     // endregion
 
+    // region add
     @Override
     public List<Rpc<?, ?, ?>> rpcs() {
         var queue = new RpcService<>(QueueProto.getDescriptor().findServiceByName("Queue"), QueueService.class);
-        var acknowledge = AcknowledgeRequest.getDefaultInstance();
+        var add = AddRequest.getDefaultInstance();
+        var take = TakeRequest.getDefaultInstance();
+        var done = AcknowledgeRequest.getDefaultInstance();
         var follow = FollowRequest.getDefaultInstance();
         return List.of(
-                queue.unary("Add", Need.KEYS, AddRequest.getDefaultInstance(), QueueService::add, "queue/add"),
-                queue.unary("Take", Need.KEYS, TakeRequest.getDefaultInstance(), QueueService::take, "queue/take"),
-                queue.unary("Acknowledge", Need.KEYS, acknowledge, QueueService::acknowledge, "queue/acknowledge"),
+                queue.unary("Add", Need.KEYS, add, Stages.unary(QueueService::add), "queue/add"),
+                queue.unary("Take", Need.KEYS, take, Stages.unary(QueueService::take), "queue/take"),
+                queue.unary("Acknowledge", Need.KEYS, done, Stages.unary(QueueService::finish), "queue/acknowledge"),
                 queue.serverStream("Follow", Need.KEYS, follow, QueueService::follow, "queue/follow"));
     }
 
-    // region add
-    private void add(RequestContext call, AddRequest request, Reply<Job> reply) {
+    private CompletionStage<Job> add(RequestContext call, AddRequest request) {
         // IDs sort by the time of their creation. The random part keeps those of different members apart.
         sequence = Math.max(sequence + 1, now() * 1000);
         String id = hex(sequence) + hex(context.runtime().secureRandom().nextLong());
         Job job = Job.newBuilder().setId(id).setPayload(request.getPayload()).build();
         var put = PutRequest.newBuilder().setKey(bytes(READY + id)).setValue(request.getPayload());
-        kv.put(call, put.build(), reply.from(stored -> job));
+        return Stages.call(kv::put, call, put.build()).thenApply(stored -> job);
     }
     // endregion
 
-    private void take(RequestContext call, TakeRequest request, Reply<Delivery> reply) {
+    private CompletionStage<Delivery> take(RequestContext call, TakeRequest request) {
         var given = request.getTimeout();
         double seconds = request.hasTimeout() ? given.getSeconds() + given.getNanos() / 1e9 : 30;
         if (seconds < 0.001 || seconds > 86_400) {
             throw KvorumException.withText(StatusCode.INVALID_ARGUMENT, "the timeout must be from 0.001s to 86400s");
         }
-        Runnable retry = () -> take(call, request, reply);
-        readFirst(call, READY, READY_END, reply::fail, found -> {
+        return readFirst(call, READY, READY_END).thenCompose(found -> {
             if (call.cancelled()) {
-                reply.fail(ErrorCode.CONTEXT_CANCELED.exception());
+                throw ErrorCode.CONTEXT_CANCELED.exception();
             } else if (found.count() == 0) {
-                new Waiter(call, found.header().revision() + 1, retry, reply::fail);
-            } else {
-                KeyValue row = found.toMessage().getKvs(0);
-                Delivery delivery = delivery(row, now() + Math.round(seconds * 1000));
-                Consumer<TxnAnswer> respond = moved -> {
-                    if (moved.succeeded()) {
-                        reply.complete(delivery);
-                    } else {
-                        retry.run(); // Another worker was faster, and nothing was written.
-                    }
-                };
-                move(call, row, TAKEN + delivery.getReceipt(), Reply.of(respond, reply::fail));
+                return awaitJob(call, found.header().revision() + 1).thenCompose(ready -> take(call, request));
             }
+            KeyValue row = found.toMessage().getKvs(0);
+            Delivery delivery = delivery(row, now() + Math.round(seconds * 1000));
+            // If another worker was faster, nothing was written, so the call may try again.
+            return move(call, row, TAKEN + delivery.getReceipt())
+                    .thenCompose(moved -> moved ? CompletableFuture.completedFuture(delivery) : take(call, request));
         });
     }
 
@@ -122,38 +112,24 @@ final class QueueService implements Service {
     }
 
     // region wait
-    /** Runs an action when the next job becomes ready. If the call is cancelled, the server closes the watch. */
-    private final class Waiter {
-        private final WatchStream watch;
-        private boolean woken;
-
-        Waiter(RequestContext call, long revision, Runnable action, Consumer<KvorumException> fail) {
-            // Closing the watch fails its sink, which must not fail the call.
-            Consumer<KvorumException> onError = error -> {
-                if (!woken) {
-                    fail.accept(error);
-                }
-            };
-            watch = watchReady(call, revision, Sink.of(response -> wake(response, action), () -> {}, onError));
-        }
-
-        private void wake(WatchAnswer response, Runnable action) {
-            if (!woken && newJobs(response).getJobsCount() > 0) {
-                woken = true;
-                watch.close();
-                action.run();
+    /** Completes when the next job becomes ready. If the call is cancelled, the server closes the watch. */
+    private CompletionStage<Void> awaitJob(RequestContext call, long revision) {
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        Consumer<WatchAnswer> wake = response -> {
+            if (!ready.isDone() && newJobs(response).getJobsCount() > 0) {
+                ready.complete(null);
             }
-        }
+        };
+        WatchStream watch = watchReady(call, revision, Sink.of(wake, () -> {}, ready::completeExceptionally));
+        return ready.thenRun(watch::close);
     }
     // endregion
 
-    private void acknowledge(RequestContext call, AcknowledgeRequest request, Reply<AcknowledgeResponse> reply) {
+    private CompletionStage<AcknowledgeResponse> finish(RequestContext call, AcknowledgeRequest request) {
         var delete = DeleteRangeRequest.newBuilder().setKey(bytes(TAKEN + request.getReceipt()));
         var response = AcknowledgeResponse.newBuilder();
-        kv.deleteRange(
-                call,
-                delete.build(),
-                reply.from(result -> response.setAccepted(result.deleted() == 1).build()));
+        return Stages.call(kv::deleteRange, call, delete.build())
+                .thenApply(result -> response.setAccepted(result.deleted() == 1).build());
     }
 
     // region follow
@@ -190,23 +166,19 @@ final class QueueService implements Service {
 
     // region reap
     /** Makes the overdue jobs ready again, one at a time. After an error, the timer tries again. */
-    private void reap() {
-        reaping = leader;
-        if (leader) {
-            RequestContext own = context.ownContext();
-            Consumer<KvorumException> stop = error -> reaping = false;
-            readFirst(own, TAKEN, TAKEN + hex(now()), stop, overdue -> {
-                reaping = overdue.count() > 0;
-                if (reaping) {
-                    KeyValue row = overdue.toMessage().getKvs(0);
-                    move(own, row, READY + job(row).getId(), Reply.of(moved -> reap(), stop));
-                }
-            });
-        }
+    private CompletionStage<Void> reap() {
+        RequestContext own = context.ownContext();
+        return readFirst(own, TAKEN, TAKEN + hex(now())).thenCompose(overdue -> {
+            if (overdue.count() == 0) {
+                return CompletableFuture.completedFuture(null);
+            }
+            KeyValue row = overdue.toMessage().getKvs(0);
+            return move(own, row, READY + job(row).getId()).thenCompose(moved -> reap());
+        });
     }
 
-    /** Moves a job unless it has changed since it was read, so two workers, or two leaders, cannot both move it. */
-    private void move(RequestContext call, KeyValue row, String key, Reply<TxnAnswer> reply) {
+    /** Moves a job unless it has changed since it was read, so two workers, or two reapers, cannot both move it. */
+    private CompletionStage<Boolean> move(RequestContext call, KeyValue row, String key) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addCompareBuilder()
                 .setKey(row.getKey())
@@ -214,14 +186,13 @@ final class QueueService implements Service {
                 .setModRevision(row.getModRevision());
         txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(row.getKey());
         txn.addSuccessBuilder().getRequestPutBuilder().setKey(bytes(key)).setValue(row.getValue());
-        kv.txn(call, txn.build(), reply);
+        return Stages.call(kv::txn, call, txn.build()).thenApply(TxnAnswer::succeeded);
     }
     // endregion
 
-    private void readFirst(
-            RequestContext call, String from, String to, Consumer<KvorumException> fail, Consumer<RangeAnswer> next) {
+    private CompletionStage<RangeAnswer> readFirst(RequestContext call, String from, String to) {
         var range = RangeRequest.newBuilder().setKey(bytes(from)).setRangeEnd(bytes(to));
-        kv.range(call, range.setLimit(1).build(), Reply.of(next, fail));
+        return Stages.call(kv::range, call, range.setLimit(1).build());
     }
 
     private static Job job(KeyValue row) {

@@ -1,6 +1,6 @@
 package io.kvorum.benchmarks.compare;
 
-import static io.kvorum.benchmarks.compare.Comparison.median;
+import static io.kvorum.benchmarks.result.Comparison.median;
 
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;

@@ -1,8 +1,10 @@
 package io.kvorum.benchmarks.compare;
 
-import static io.kvorum.benchmarks.compare.Figure.mebibytes;
+import static io.kvorum.benchmarks.result.Figure.mebibytes;
 
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.usage.ProcessUsage;

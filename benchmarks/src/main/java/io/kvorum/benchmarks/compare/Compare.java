@@ -2,6 +2,9 @@ package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.load.EmptyServer;
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.result.BaselineReport;
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
@@ -348,11 +351,22 @@ final class Compare implements Callable<Integer> {
     private List<Trial> trials() {
         LoadGenerator generator =
                 etcdBenchmark == null ? new LoadGenerator.BuiltIn(keys) : new EtcdBenchmark(etcdBenchmark, keys);
-        List<Trial> all = new ArrayList<>(List.of(new FirstMinutes(generator, scenarios, scale)));
-        all.addAll(Trial.all(keys, warmup, storeKeys, seconds));
-        all.add(new LeaseExpiry(leases, expirySeconds));
-        all.add(new RenewingLeases(leases, expirySeconds));
-        return all;
+        return List.of(
+                new FirstMinutes(generator, scenarios, scale),
+                new GrowingStore(storeKeys, seconds),
+                new ColdStart("cold", keys, 60_000, 4),
+                new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0),
+                YoungServer.ofEachKind(keys, seconds),
+                YoungServer.ofOneCaller(keys, seconds),
+                new Footprint(),
+                new RollingRestart(warmup, 3),
+                new Waiters(10_000),
+                new ArchiveLoss(keys, warmup),
+                new KeyHash(1_000_000),
+                new FullStore(FullStore.Work.SNAPSHOT, 1024, 10),
+                new FullStore(FullStore.Work.DEFRAGMENTATION, 1024, 10),
+                new LeaseExpiry(leases, expirySeconds),
+                new RenewingLeases(leases, expirySeconds));
     }
 
     /** In the order in which they were asked for. */

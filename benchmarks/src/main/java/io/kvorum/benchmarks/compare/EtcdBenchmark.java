@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ProgramRun;

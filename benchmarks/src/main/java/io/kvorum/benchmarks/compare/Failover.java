@@ -5,6 +5,7 @@ import io.kvorum.benchmarks.load.PutTimeline.Put;
 import io.kvorum.benchmarks.plot.LineCharts;
 import io.kvorum.benchmarks.plot.LineCharts.Chart;
 import io.kvorum.benchmarks.plot.LineCharts.Point;
+import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ProgramRun;

@@ -1,23 +1,25 @@
 package io.kvorum.benchmarks.compare;
 
-import static io.kvorum.benchmarks.compare.Bound.atLeast;
-import static io.kvorum.benchmarks.compare.Bound.atLeastTimes;
-import static io.kvorum.benchmarks.compare.Bound.atMost;
-import static io.kvorum.benchmarks.compare.Bound.atMostTimes;
-import static io.kvorum.benchmarks.compare.Figure.CPU;
-import static io.kvorum.benchmarks.compare.Figure.FIRST_PUT;
-import static io.kvorum.benchmarks.compare.Figure.IDLE;
-import static io.kvorum.benchmarks.compare.Figure.P50;
-import static io.kvorum.benchmarks.compare.Figure.P99;
-import static io.kvorum.benchmarks.compare.Figure.P99_GROWN;
-import static io.kvorum.benchmarks.compare.Figure.RATE;
-import static io.kvorum.benchmarks.compare.Figure.RATE_KEPT;
-import static io.kvorum.benchmarks.compare.Figure.RESIDENT;
-import static io.kvorum.benchmarks.compare.Figure.SLOWEST;
-import static io.kvorum.benchmarks.compare.Figure.STREAMED;
-import static io.kvorum.benchmarks.compare.Figure.TAKEN;
+import static io.kvorum.benchmarks.result.Bound.atLeast;
+import static io.kvorum.benchmarks.result.Bound.atLeastTimes;
+import static io.kvorum.benchmarks.result.Bound.atMost;
+import static io.kvorum.benchmarks.result.Bound.atMostTimes;
+import static io.kvorum.benchmarks.result.Figure.CPU;
+import static io.kvorum.benchmarks.result.Figure.FIRST_PUT;
+import static io.kvorum.benchmarks.result.Figure.IDLE;
+import static io.kvorum.benchmarks.result.Figure.P50;
+import static io.kvorum.benchmarks.result.Figure.P99;
+import static io.kvorum.benchmarks.result.Figure.P99_GROWN;
+import static io.kvorum.benchmarks.result.Figure.RATE;
+import static io.kvorum.benchmarks.result.Figure.RATE_KEPT;
+import static io.kvorum.benchmarks.result.Figure.RESIDENT;
+import static io.kvorum.benchmarks.result.Figure.SLOWEST;
+import static io.kvorum.benchmarks.result.Figure.STREAMED;
+import static io.kvorum.benchmarks.result.Figure.TAKEN;
 
 import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
+import io.kvorum.benchmarks.result.Bound;
+import io.kvorum.benchmarks.result.Figure;
 import java.util.List;
 
 /**

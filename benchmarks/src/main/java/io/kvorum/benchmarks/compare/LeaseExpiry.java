@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;

@@ -1,6 +1,8 @@
 package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.plot.LineCharts;
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;

@@ -5,6 +5,8 @@ import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LeaseRenewer;
 import io.kvorum.benchmarks.load.LeasedKeys;
 import io.kvorum.benchmarks.load.LoadConnections;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;

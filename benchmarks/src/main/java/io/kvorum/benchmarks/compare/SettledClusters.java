@@ -1,9 +1,9 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.MutualTls;
-import io.kvorum.benchmarks.server.PeerDelay;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

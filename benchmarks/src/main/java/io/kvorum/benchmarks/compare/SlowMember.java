@@ -1,12 +1,12 @@
 package io.kvorum.benchmarks.compare;
 
-import io.kvorum.benchmarks.disk.SlowSyncs;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.SlowSyncs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import static io.kvorum.benchmarks.compare.SteadyWorkload.MANY_PUTS;
 
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;

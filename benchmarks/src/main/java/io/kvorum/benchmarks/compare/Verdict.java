@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.result.Comparison;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;

@@ -2,7 +2,7 @@ package io.kvorum.benchmarks.disk;
 
 import com.google.common.io.Resources;
 import io.kvorum.api.etcdserverpb.RangeResponse;
-import io.kvorum.benchmarks.check.Section;
+import io.kvorum.benchmarks.report.model.Section;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;

@@ -1,10 +1,10 @@
 package io.kvorum.benchmarks.disk;
 
 import io.grpc.StatusRuntimeException;
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Subject;
-import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.report.model.Subject;
+import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.kvorum.benchmarks.disk;
 
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Configuration;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Section.Gap;
-import io.kvorum.benchmarks.check.Subject;
-import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.disk.CutSeries.Activity;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Configuration;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.report.model.Section.Gap;
+import io.kvorum.benchmarks.report.model.Subject;
+import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.time.Duration;
@@ -61,7 +61,7 @@ public final class PowerCutCheck implements Check {
     private List<FileSystemType> fileSystems = List.of(FileSystemType.values());
 
     /** The results of one candidate, which is not tested further after a failure. */
-    private static final class Tally {
+    private static final class CutResults {
         final List<Activity> cuts = new ArrayList<>();
         final Map<FileSystemType, Integer> cutsByType = new EnumMap<>(FileSystemType.class);
         Optional<Section.Failure> failure = Optional.empty();
@@ -105,15 +105,16 @@ public final class PowerCutCheck implements Check {
         }
         for (ServerCommand candidate : subject.candidates()) {
             long now = System.nanoTime();
-            Tally tally = cut(
+            CutResults results = cut(
                     subject,
                     candidate,
                     now + (end - now) / (subject.candidates().size() - rows.size()),
                     progress);
-            tally.failure.ifPresent(failures::add);
-            rows.add(row(candidate, tally));
-            total += tally.cuts.size();
-            if (tally.failure.isEmpty() && tally.snapshots < Collections.frequency(tally.cuts, Activity.SNAPSHOT)) {
+            results.failure.ifPresent(failures::add);
+            rows.add(row(candidate, results));
+            total += results.cuts.size();
+            if (results.failure.isEmpty()
+                    && results.snapshots < Collections.frequency(results.cuts, Activity.SNAPSHOT)) {
                 gaps.add(new Gap(candidate.name()
                         + ": a follower caught up without a snapshot, so no cut followed an installation."
                         + " Choose settings with which the consensus releases its log sooner."));
@@ -131,29 +132,29 @@ public final class PowerCutCheck implements Check {
         return PrivateMounts.obstacle(fileSystems, "xfs_io");
     }
 
-    private Tally cut(Subject subject, ServerCommand candidate, long deadline, Consumer<String> progress)
+    private CutResults cut(Subject subject, ServerCommand candidate, long deadline, Consumer<String> progress)
             throws IOException, InterruptedException {
-        Tally tally = new Tally();
-        for (int number = 0; continues(tally, deadline); number++) {
+        CutResults results = new CutResults();
+        for (int number = 0; continues(results, deadline); number++) {
             Stream<Activity> activities = IntStream.range(0, CutSeries.CUTS)
                     .mapToObj(Activity::of)
-                    .takeWhile(next -> continues(tally, deadline));
-            runSeries(subject, candidate, number, tally, progress, activities);
+                    .takeWhile(next -> continues(results, deadline));
+            runSeries(subject, candidate, number, results, progress, activities);
         }
         if (subject.configuration(candidate).allowsOtherMembers()) {
             ServerCommand cluster = candidate.withMembers(Math.max(candidate.members(), Configuration.CLUSTER_MEMBERS));
-            for (int number = 0; number < snapshotCuts && tally.failure.isEmpty(); number++) {
-                runSeries(subject, cluster, number, tally, progress, Stream.of(Activity.SNAPSHOT));
+            for (int number = 0; number < snapshotCuts && results.failure.isEmpty(); number++) {
+                runSeries(subject, cluster, number, results, progress, Stream.of(Activity.SNAPSHOT));
             }
         }
-        return tally;
+        return results;
     }
 
     private void runSeries(
             Subject subject,
             ServerCommand command,
             int number,
-            Tally tally,
+            CutResults results,
             Consumer<String> progress,
             Stream<Activity> activities)
             throws IOException, InterruptedException {
@@ -163,9 +164,9 @@ public final class PowerCutCheck implements Check {
                 CutSeries series = new CutSeries(command, usesWal, mounts, type, seed + number, progress)) {
             for (Iterator<Activity> remaining = activities.iterator(); remaining.hasNext(); ) {
                 Activity activity = remaining.next();
-                tally.cuts.add(activity);
-                tally.cutsByType.merge(type, 1, Integer::sum);
-                String situation = "power cut " + tally.cuts.size() + " on " + type + " during " + activity.label;
+                results.cuts.add(activity);
+                results.cutsByType.merge(type, 1, Integer::sum);
+                String situation = "power cut " + results.cuts.size() + " on " + type + " during " + activity.label;
                 progress.accept(command.name() + ": " + situation);
                 try {
                     series.cutDuring(activity);
@@ -173,18 +174,18 @@ public final class PowerCutCheck implements Check {
                     // The replay begins with the failed series, and makes more cuts because thread timing varies.
                     String options = "--seed=" + (seed + number) + " --file-systems=" + type + " --cuts="
                             + (activity == Activity.SNAPSHOT ? 1 : CONCLUSIVE_CUTS);
-                    tally.failure = Optional.of(
+                    results.failure = Optional.of(
                             series.cluster.failure(situation, violation, subject.replayCommand(this, options)));
                 }
             }
-            tally.writes += series.cluster.ledger.count();
-            tally.snapshots += series.snapshots;
+            results.writes += series.cluster.ledger.count();
+            results.snapshots += series.snapshots;
         }
     }
 
-    private boolean continues(Tally tally, long deadline) {
+    private boolean continues(CutResults results, long deadline) {
         int byDefault = System.nanoTime() < deadline ? DEFAULT_CUTS : CONCLUSIVE_CUTS;
-        return tally.failure.isEmpty() && tally.cuts.size() < (cuts == null ? byDefault : cuts);
+        return results.failure.isEmpty() && results.cuts.size() < (cuts == null ? byDefault : cuts);
     }
 
     private List<String> headings() {
@@ -194,11 +195,11 @@ public final class PowerCutCheck implements Check {
         return headings;
     }
 
-    private List<Table.Cell> row(ServerCommand candidate, Tally tally) {
+    private List<Table.Cell> row(ServerCommand candidate, CutResults results) {
         List<Object> cells = new ArrayList<>(
-                List.of(candidate.name(), tally.failure.isEmpty() ? "no loss" : "failed", tally.writes));
-        fileSystems.forEach(type -> cells.add(tally.cutsByType.getOrDefault(type, 0)));
-        Stream.of(Activity.values()).forEach(activity -> cells.add(Collections.frequency(tally.cuts, activity)));
+                List.of(candidate.name(), results.failure.isEmpty() ? "no loss" : "failed", results.writes));
+        fileSystems.forEach(type -> cells.add(results.cutsByType.getOrDefault(type, 0)));
+        Stream.of(Activity.values()).forEach(activity -> cells.add(Collections.frequency(results.cuts, activity)));
         return Table.row(cells.toArray());
     }
 }

@@ -1,12 +1,13 @@
 package io.kvorum.benchmarks.disk;
 
 import com.google.common.io.Closer;
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Section.Gap;
-import io.kvorum.benchmarks.check.Subject;
-import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.report.model.Section.Gap;
+import io.kvorum.benchmarks.report.model.Subject;
+import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.server.ServerCommand;
+import io.kvorum.benchmarks.server.SlowSyncs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

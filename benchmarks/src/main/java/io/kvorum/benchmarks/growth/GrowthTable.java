@@ -1,7 +1,7 @@
 package io.kvorum.benchmarks.growth;
 
-import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.growth.Stopwatch.Timing;
+import io.kvorum.benchmarks.result.Table;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.jmh;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.benchmarks.server.StorageParts;
 import io.kvorum.engine.Engine;
 import io.kvorum.engine.config.Authentication;
 import io.kvorum.engine.config.CompactionPace;

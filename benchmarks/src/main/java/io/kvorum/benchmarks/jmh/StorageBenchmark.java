@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.jmh;
 
+import io.kvorum.benchmarks.server.StorageParts;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.Lane;
 import io.kvorum.spi.storage.KeyRange;

@@ -1,9 +1,9 @@
 package io.kvorum.benchmarks.kubernetes;
 
-import io.kvorum.benchmarks.compare.Figure;
-import io.kvorum.benchmarks.compare.Trial;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.DiskShares;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;

@@ -1,6 +1,6 @@
 package io.kvorum.benchmarks.kubernetes;
 
-import io.kvorum.benchmarks.compare.Bound;
+import io.kvorum.benchmarks.result.Bound;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.kvorum.benchmarks.kubernetes;
 
-import io.kvorum.benchmarks.check.Table;
-import io.kvorum.benchmarks.compare.Bound;
+import io.kvorum.benchmarks.result.Bound;
+import io.kvorum.benchmarks.result.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

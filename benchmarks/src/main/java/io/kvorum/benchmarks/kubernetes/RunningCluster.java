@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.kubernetes;
 
 import io.grpc.StatusRuntimeException;
 import io.kvorum.api.etcdserverpb.StatusResponse;
+import io.kvorum.benchmarks.usage.Usage;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;

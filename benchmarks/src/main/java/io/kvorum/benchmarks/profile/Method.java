@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param plugin {@code storage} or {@code wal}
  */
-record Method(String plugin, String name) implements Comparable<Method> {
+public record Method(String plugin, String name) implements Comparable<Method> {
     /** The metric covers the whole flush, but a {@link Profile} leaves out {@link #FLUSH_CALL}, so that no time is counted twice. */
     static final Method FLUSH = new Method("storage", "flush");
 
@@ -19,7 +19,7 @@ record Method(String plugin, String name) implements Comparable<Method> {
     private static final Set<String> ON_THE_WRITER = Set.of("flush_call", "snapshot", "install", "replace_all");
 
     /** The parts of the chart. Requests wait for all but the last. */
-    enum Group {
+    public enum Group {
         STORAGE_READS("storage reads"),
         STORAGE_APPLY("storage apply"),
         STORAGE_BLOCKING("storage flush and snapshot"),
@@ -27,14 +27,14 @@ record Method(String plugin, String name) implements Comparable<Method> {
         LOG_OTHER("log append and read"),
         BACKGROUND("background calls");
 
-        final String title;
+        public final String title;
 
         Group(String title) {
             this.title = title;
         }
     }
 
-    Group group() {
+    public Group group() {
         if (plugin.equals("wal")) {
             return name.equals("sync") ? Group.LOG_SYNC : Group.LOG_OTHER;
         }
@@ -47,11 +47,11 @@ record Method(String plugin, String name) implements Comparable<Method> {
         return ON_THE_WRITER.contains(name) ? Group.STORAGE_BLOCKING : Group.BACKGROUND;
     }
 
-    boolean isBackground() {
+    public boolean isBackground() {
         return group() == Group.BACKGROUND;
     }
 
-    String title() {
+    public String title() {
         if (equals(FLUSH_CALL)) {
             return "storage flush (blocking)";
         }

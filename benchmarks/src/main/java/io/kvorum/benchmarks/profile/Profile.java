@@ -35,7 +35,7 @@ public record Profile(long operations, double seconds, ServerCounters used) {
     }
 
     /** Of the entries that were sent to followers, the percentage that was no longer in memory. */
-    double logReadPercent() {
+    public double logReadPercent() {
         return missPercent("log");
     }
 
@@ -49,21 +49,21 @@ public record Profile(long operations, double seconds, ServerCounters used) {
     }
 
     /** Two runs as one. */
-    Profile plus(Profile other) {
+    public Profile plus(Profile other) {
         return new Profile(operations + other.operations, seconds + other.seconds, used.plus(other.used));
     }
 
     /** The inverse of the rate. Clients are concurrent, so a request's latency is a multiple of this. */
-    double elapsedMicros() {
+    public double elapsedMicros() {
         return microsPerOperation(seconds);
     }
 
-    boolean hasCalls() {
+    public boolean hasCalls() {
         return used.metrics().keySet().stream().anyMatch(CALLS.asMatchPredicate());
     }
 
     /** The methods that were called. */
-    List<Method> methods() {
+    public List<Method> methods() {
         return used.metrics().keySet().stream()
                 .map(CALLS::matcher)
                 .filter(Matcher::matches)
@@ -73,32 +73,32 @@ public record Profile(long operations, double seconds, ServerCounters used) {
                 .toList();
     }
 
-    double calls(Method method) {
+    public double calls(Method method) {
         return total(method, "call_duration_seconds_count");
     }
 
-    double callsPerOperation(Method method) {
+    public double callsPerOperation(Method method) {
         return calls(method) / operations;
     }
 
-    double rowsPerCall(Method method) {
+    public double rowsPerCall(Method method) {
         return value(method, method.plugin().equals("wal") ? "records_total" : "rows_total") / calls(method);
     }
 
-    double bytesPerCall(Method method) {
+    public double bytesPerCall(Method method) {
         return value(method, "bytes_total") / calls(method);
     }
 
-    double microsPerCall(Method method) {
+    public double microsPerCall(Method method) {
         return calls(method) == 0 ? Double.NaN : seconds(method) * 1e6 / calls(method);
     }
 
     /** The time in a method, divided among all operations. */
-    double micros(Method method) {
+    public double micros(Method method) {
         return microsPerOperation(seconds(method));
     }
 
-    double micros(Method.Group group) {
+    public double micros(Method.Group group) {
         return methods().stream()
                 .filter(method -> method.group() == group)
                 .mapToDouble(this::micros)
@@ -106,7 +106,7 @@ public record Profile(long operations, double seconds, ServerCounters used) {
     }
 
     /** The time per operation in which no call that requests wait for was running. A lower bound, because calls can overlap. */
-    double microsOutsideCalls() {
+    public double microsOutsideCalls() {
         double inCalls = methods().stream()
                 .filter(method -> !method.isBackground())
                 .mapToDouble(this::micros)

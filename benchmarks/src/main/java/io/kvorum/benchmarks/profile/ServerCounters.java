@@ -65,7 +65,7 @@ public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, dou
     }
 
     /** @param pages in Prometheus's text format, one for each member */
-    static Map<String, Double> mean(List<String> pages) {
+    public static Map<String, Double> mean(List<String> pages) {
         Map<String, Double> mean = new HashMap<>();
         if (!pages.contains("")) {
             pages.stream()
@@ -81,7 +81,7 @@ public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, dou
         return combine(earlier, (now, then) -> now - then);
     }
 
-    ServerCounters plus(ServerCounters other) {
+    public ServerCounters plus(ServerCounters other) {
         return combine(other, Double::sum);
     }
 

@@ -1,6 +1,6 @@
 package io.kvorum.benchmarks.replay;
 
-import io.kvorum.benchmarks.check.Check;
+import com.google.common.base.Preconditions;
 
 /**
  * How much load a replay makes of a recording.
@@ -12,8 +12,9 @@ public record Pace(double speed, int copies, double secondsMax) {
     private static final int COPIES_MAX = 1_000;
 
     public Pace {
-        Check.require(speed > 0, "--speed must be a positive number, or max");
-        Check.require(copies >= 1 && copies <= COPIES_MAX, "the number of copies must be between 1 and " + COPIES_MAX);
-        Check.require(secondsMax > 0, "--seconds must be positive");
+        Preconditions.checkArgument(speed > 0, "--speed must be a positive number, or max");
+        Preconditions.checkArgument(
+                copies >= 1 && copies <= COPIES_MAX, "the number of copies must be between 1 and " + COPIES_MAX);
+        Preconditions.checkArgument(secondsMax > 0, "--seconds must be positive");
     }
 }

@@ -1,13 +1,13 @@
 package io.kvorum.benchmarks.replay;
 
 import io.kvorum.api.etcdserverpb.AuthDisableRequest;
-import io.kvorum.benchmarks.compare.Figure;
-import io.kvorum.benchmarks.compare.Trial;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
 import io.kvorum.benchmarks.recording.Methods;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.DiskShares;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;

@@ -1,14 +1,14 @@
 package io.kvorum.benchmarks.replay;
 
+import com.google.common.base.Preconditions;
 import com.google.common.primitives.Doubles;
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.compare.BaselineReport;
-import io.kvorum.benchmarks.compare.Comparison;
-import io.kvorum.benchmarks.compare.Trial;
 import io.kvorum.benchmarks.endpoint.Endpoint;
 import io.kvorum.benchmarks.endpoint.EndpointOptions;
 import io.kvorum.benchmarks.recording.Completeness;
 import io.kvorum.benchmarks.recording.RecordingReader;
+import io.kvorum.benchmarks.result.BaselineReport;
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.server.ServerOptions;
 import io.kvorum.benchmarks.source.SourceOptions;
@@ -79,10 +79,10 @@ public final class ReplayCommand implements Callable<Integer> {
                         : Objects.requireNonNullElse(Doubles.tryParse(speed), 0.0),
                 copies,
                 seconds);
-        Check.require(members >= 1 && members <= 9, "--members must be between 1 and 9");
-        Check.require(rounds >= 1, "--rounds must be at least 1");
+        Preconditions.checkArgument(members >= 1 && members <= 9, "--members must be between 1 and 9");
+        Preconditions.checkArgument(rounds >= 1, "--rounds must be at least 1");
         List<ServerCommand> commands = servers.commands(configurations, members);
-        Check.require(
+        Preconditions.checkArgument(
                 commands.isEmpty() || endpoint.urls().isEmpty(),
                 "give either --endpoints or servers to start, not both");
         PrintWriter out = spec.commandLine().getOut();

@@ -2,9 +2,9 @@ package io.kvorum.benchmarks.replay;
 
 import io.grpc.Status;
 import io.grpc.Status.Code;
-import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Recording;
+import io.kvorum.benchmarks.result.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.kvorum.benchmarks.report;
 
 import com.google.common.base.Throwables;
-import io.kvorum.benchmarks.check.Configuration;
+import io.kvorum.benchmarks.report.model.Configuration;
 import io.kvorum.spi.config.Config;
 import io.kvorum.spi.consensus.ConsensusFactory;
 import io.kvorum.tck.consensus.ClusterConsensusContract;

@@ -2,9 +2,9 @@ package io.kvorum.benchmarks.report;
 
 import com.google.common.html.HtmlEscapers;
 import com.google.errorprone.annotations.FormatMethod;
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.result.Table;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

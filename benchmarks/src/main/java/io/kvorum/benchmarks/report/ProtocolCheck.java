@@ -1,10 +1,10 @@
 package io.kvorum.benchmarks.report;
 
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Section.Gap;
-import io.kvorum.benchmarks.check.Subject;
-import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.report.model.Section.Gap;
+import io.kvorum.benchmarks.report.model.Subject;
+import io.kvorum.benchmarks.result.Table;
 import io.kvorum.simulation.measure.Comparison;
 import io.kvorum.simulation.measure.Scenario;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.kvorum.benchmarks.report;
 
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Section.Gap;
-import io.kvorum.benchmarks.check.Subject;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.report.model.Section.Gap;
+import io.kvorum.benchmarks.report.model.Subject;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

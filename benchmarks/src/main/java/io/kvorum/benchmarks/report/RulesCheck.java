@@ -1,13 +1,13 @@
 package io.kvorum.benchmarks.report;
 
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Configuration;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Section.Failure;
-import io.kvorum.benchmarks.check.Section.Gap;
-import io.kvorum.benchmarks.check.Subject;
-import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.report.TestResult.Status;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Configuration;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.report.model.Section.Failure;
+import io.kvorum.benchmarks.report.model.Section.Gap;
+import io.kvorum.benchmarks.report.model.Subject;
+import io.kvorum.benchmarks.result.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.kvorum.benchmarks.report;
 
-import io.kvorum.benchmarks.check.Configuration;
-import io.kvorum.benchmarks.check.Section.Gap;
-import io.kvorum.benchmarks.check.Subject;
+import io.kvorum.benchmarks.report.model.Configuration;
+import io.kvorum.benchmarks.report.model.Section.Gap;
+import io.kvorum.benchmarks.report.model.Subject;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.replication.driver.DriverSettings;
 import io.kvorum.simulation.fuzz.ProtocolFuzzer;

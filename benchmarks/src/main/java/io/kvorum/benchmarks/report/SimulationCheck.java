@@ -1,12 +1,12 @@
 package io.kvorum.benchmarks.report;
 
-import io.kvorum.benchmarks.check.Check;
-import io.kvorum.benchmarks.check.Section;
-import io.kvorum.benchmarks.check.Section.Failure;
-import io.kvorum.benchmarks.check.Section.Gap;
-import io.kvorum.benchmarks.check.Subject;
-import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.report.TestResult.Status;
+import io.kvorum.benchmarks.report.model.Check;
+import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.report.model.Section.Failure;
+import io.kvorum.benchmarks.report.model.Section.Gap;
+import io.kvorum.benchmarks.report.model.Subject;
+import io.kvorum.benchmarks.result.Table;
 import io.kvorum.simulation.ClusterRun;
 import io.kvorum.simulation.Coverage;
 import io.kvorum.simulation.SimulationSettings;

@@ -1,7 +1,7 @@
 package io.kvorum.benchmarks.report;
 
-import io.kvorum.benchmarks.check.Section.Failure;
-import io.kvorum.benchmarks.check.Section.Gap;
+import io.kvorum.benchmarks.report.model.Section.Failure;
+import io.kvorum.benchmarks.report.model.Section.Gap;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,6 @@ package io.kvorum.benchmarks.server;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,22 +14,15 @@ public record DiskShares(long storageBytes, long logBytes) {
         long storage = 0;
         long log = 0;
         for (MeasuredMember member : server.members()) {
-            Path files = lastFlag(member.command(), "--data-dir=")
+            Path files = ServerCommand.lastPath(member.command(), "--data-dir=")
                     .orElse(server.directory())
                     .resolve("member");
             storage += bytes(files.resolve("storage"), files.resolve("snap"));
             log += bytes(
-                    lastFlag(member.command(), "--wal-dir=").orElse(files.resolve("wal")), files.resolve("consensus"));
+                    ServerCommand.lastPath(member.command(), "--wal-dir=").orElse(files.resolve("wal")),
+                    files.resolve("consensus"));
         }
         return new DiskShares(storage, log);
-    }
-
-    private static Optional<Path> lastFlag(List<String> command, String flag) {
-        return command.stream()
-                .filter(word -> word.startsWith(flag))
-                .reduce((earlier, later) -> later)
-                .filter(word -> !word.equals(flag))
-                .map(word -> Path.of(word.substring(flag.length())));
     }
 
     private static long bytes(Path... directories) {

@@ -44,7 +44,7 @@ public final class MeasuredMember {
         }
     }
 
-    List<String> command() {
+    public List<String> command() {
         return command;
     }
 

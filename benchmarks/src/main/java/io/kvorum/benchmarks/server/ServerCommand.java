@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.server;
 
 import io.kvorum.benchmarks.load.ClientAddress;
+import io.kvorum.benchmarks.load.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -127,7 +130,7 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
                         filled,
                         environment,
                         directory.resolve(member + ".log"),
-                        new ClientAddress(port, tls, MutualTls.clientCredentials(filled))));
+                        new ClientAddress(port, tls, clientCredentials(filled))));
             }
             return new MeasuredServer(name, created, directory);
         } catch (IOException failure) {
@@ -157,5 +160,24 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
                 socket.close();
             }
         }
+    }
+
+    /** If a member's command line requires client certificates, clients present the member's own. */
+    private static Optional<TlsFiles> clientCredentials(List<String> words) {
+        Function<String, Path> file = flag -> lastPath(words, flag)
+                .orElseThrow(() -> new IllegalArgumentException("--client-cert-auth needs " + flag + "FILE"));
+        return words.contains("--client-cert-auth")
+                ? Optional.of(new TlsFiles(
+                        file.apply("--trusted-ca-file="), file.apply("--cert-file="), file.apply("--key-file=")))
+                : Optional.empty();
+    }
+
+    /** The path that the last occurrence of a flag such as {@code --wal-dir=} names. */
+    static Optional<Path> lastPath(List<String> words, String flag) {
+        return words.stream()
+                .filter(word -> word.startsWith(flag))
+                .reduce((earlier, later) -> later)
+                .filter(word -> !word.equals(flag))
+                .map(word -> Path.of(word.substring(flag.length())));
     }
 }

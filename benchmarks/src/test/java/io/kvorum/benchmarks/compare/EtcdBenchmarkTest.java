@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,6 +3,9 @@ package io.kvorum.benchmarks.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,6 +2,8 @@ package io.kvorum.benchmarks.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

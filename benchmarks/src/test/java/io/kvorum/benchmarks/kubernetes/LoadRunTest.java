@@ -13,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.kvorum.benchmarks.usage.Usage;
 import io.kvorum.server.Kvorum;
 import java.io.PrintWriter;
 import java.io.StringWriter;

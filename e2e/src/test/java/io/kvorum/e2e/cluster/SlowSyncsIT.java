@@ -2,7 +2,7 @@ package io.kvorum.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kvorum.benchmarks.disk.SlowSyncs;
+import io.kvorum.benchmarks.server.SlowSyncs;
 import io.kvorum.e2e.Http;
 import io.kvorum.e2e.Programs;
 import io.kvorum.testing.Await;

@@ -1,5 +1,8 @@
-package io.kvorum.benchmarks.server;
+package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.server.MeasuredMember;
+import io.kvorum.benchmarks.server.MeasuredServer;
+import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /** Proxies that delay the traffic between members. A member listens for peers on 127.0.0.2, and its proxy at the address that it advertises. */
-public final class PeerDelay implements AutoCloseable {
+final class PeerDelay implements AutoCloseable {
     private static final String LISTEN = "--listen-peer-urls=http://";
     private static final String ADVERTISED = "127.0.0.1";
     private static final String HIDDEN = "127.0.0.2";

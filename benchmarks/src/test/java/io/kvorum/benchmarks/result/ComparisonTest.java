@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.compare;
+package io.kvorum.benchmarks.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

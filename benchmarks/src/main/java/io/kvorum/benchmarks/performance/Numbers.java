@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.profile;
+package io.kvorum.benchmarks.performance;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.check;
+package io.kvorum.benchmarks.report.model;
 
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.check;
+package io.kvorum.benchmarks.result;
 
 import java.util.List;
 import java.util.stream.Stream;

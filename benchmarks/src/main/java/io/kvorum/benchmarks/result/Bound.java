@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.compare;
+package io.kvorum.benchmarks.result;
 
 /**
  * The target for a measured figure.

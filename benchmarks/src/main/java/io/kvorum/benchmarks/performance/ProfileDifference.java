@@ -1,21 +1,23 @@
-package io.kvorum.benchmarks.profile;
+package io.kvorum.benchmarks.performance;
 
-import static io.kvorum.benchmarks.profile.Numbers.text;
+import static io.kvorum.benchmarks.performance.Numbers.text;
 
+import io.kvorum.benchmarks.profile.Method;
+import io.kvorum.benchmarks.profile.Profile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A candidate beside the baseline, in one workload. Times are in µs per operation. */
-record Difference(String workload, Profile baseline, Profile candidate) {
+record ProfileDifference(String workload, Profile baseline, Profile candidate) {
     /** One for each workload that both servers completed. */
-    static List<Difference> of(Profiles profiles, String candidate) {
+    static List<ProfileDifference> of(Profiles profiles, String candidate) {
         return profiles.workloads().stream()
                 .flatMap(workload -> profiles
                         .total(workload, profiles.servers().get(0))
-                        .flatMap(baseline ->
-                                profiles.total(workload, candidate).map(own -> new Difference(workload, baseline, own)))
+                        .flatMap(baseline -> profiles.total(workload, candidate)
+                                .map(own -> new ProfileDifference(workload, baseline, own)))
                         .stream())
                 .toList();
     }

@@ -1,16 +1,17 @@
-package io.kvorum.benchmarks.server;
+package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.load.TlsFiles;
+import io.kvorum.benchmarks.server.ProgramRun;
+import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** A temporary CA, and one certificate that members and clients share. Needs OpenSSL 3. */
-public final class MutualTls implements AutoCloseable {
+final class MutualTls implements AutoCloseable {
     private static final String NEW_CERTIFICATE =
             "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1";
 
@@ -64,22 +65,6 @@ public final class MutualTls implements AutoCloseable {
             words.add(prefix + "key-file=" + files.key());
         }
         return new ServerCommand(plain.name(), plain.members(), words, plain.environment(), plain.root());
-    }
-
-    /** If a member's command line requires client certificates, clients present the member's own. */
-    static Optional<TlsFiles> clientCredentials(List<String> words) {
-        return words.contains("--client-cert-auth")
-                ? Optional.of(new TlsFiles(
-                        file(words, "--trusted-ca-file="), file(words, "--cert-file="), file(words, "--key-file=")))
-                : Optional.empty();
-    }
-
-    private static Path file(List<String> words, String flag) {
-        return words.stream()
-                .filter(word -> word.startsWith(flag))
-                .map(word -> Path.of(word.substring(flag.length())))
-                .reduce((earlier, later) -> later)
-                .orElseThrow(() -> new IllegalArgumentException("--client-cert-auth needs " + flag + "FILE"));
     }
 
     @Override

@@ -1,6 +1,5 @@
-package io.kvorum.benchmarks.compare;
+package io.kvorum.benchmarks.result;
 
-import io.kvorum.benchmarks.check.Table;
 import io.kvorum.benchmarks.load.Measurement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,16 +29,16 @@ public final class Comparison {
     }
 
     /** The first one is compared with each of the others. */
-    List<String> servers() {
+    public List<String> servers() {
         return servers;
     }
 
     /** In the order in which they were measured. */
-    List<String> workloads() {
+    public List<String> workloads() {
         return List.copyOf(results.keySet());
     }
 
-    void add(String workload, String server, Measurement measurement) {
+    public void add(String workload, String server, Measurement measurement) {
         add(workload, server, Figure.of(measurement));
     }
 
@@ -50,7 +49,7 @@ public final class Comparison {
     }
 
     /** The median over the rounds, of failures the sum; empty if the server did not do the workload. */
-    OptionalDouble figure(String workload, String server, Figure figure) {
+    public OptionalDouble figure(String workload, String server, Figure figure) {
         List<Double> rounds = rounds(workload, server, figure);
         if (rounds.isEmpty()) {
             return OptionalDouble.empty();
@@ -62,7 +61,7 @@ public final class Comparison {
     }
 
     /** The figure of each round, in ascending order. */
-    List<Double> rounds(String workload, String server, Figure figure) {
+    public List<Double> rounds(String workload, String server, Figure figure) {
         return results.getOrDefault(workload, Map.of()).getOrDefault(server, List.of()).stream()
                 .filter(figures -> figures.containsKey(figure))
                 .map(figures -> figures.get(figure))
@@ -71,7 +70,7 @@ public final class Comparison {
     }
 
     /** The median, followed by the lowest and the highest round if they differ. */
-    String shownWithRange(String workload, String server, Figure figure) {
+    public String shownWithRange(String workload, String server, Figure figure) {
         List<String> rounds = rounds(workload, server, figure).stream()
                 .map(value -> shown(OptionalDouble.of(value), figure.decimals()))
                 .distinct()
@@ -81,7 +80,7 @@ public final class Comparison {
     }
 
     /** The first server's figure divided by another one's; empty if one of them has none, or it is the first itself. */
-    OptionalDouble ratio(String workload, String other, Figure figure) {
+    public OptionalDouble ratio(String workload, String other, Figure figure) {
         OptionalDouble own = figure(workload, servers.get(0), figure);
         OptionalDouble compared = figure(workload, other, figure);
         return other.equals(servers.get(0)) || own.isEmpty() || compared.isEmpty()
@@ -90,7 +89,7 @@ public final class Comparison {
     }
 
     /** A table in Markdown of runs under load: one line per workload and server. */
-    String table() {
+    public String table() {
         List<String> headings = new ArrayList<>(List.of("workload", "server"));
         COLUMNS.forEach(figure -> headings.add(figure.title()));
         headings.addAll(List.of("stolen, others", "rate ×", "p99 ×", "CPU ×"));
@@ -106,7 +105,7 @@ public final class Comparison {
     }
 
     /** A table in Markdown with a line for each figure and a column for each server. */
-    String figures() {
+    public String figures() {
         CellText ratios =
                 (workload, other, figure) -> figure.isComparable() ? shown(ratio(workload, other, figure), 2) : "";
         return byFigure(this::shown, other -> "× " + other, ratios).markdown();
@@ -136,7 +135,7 @@ public final class Comparison {
     }
 
     /** For each server that did both workloads, what is left of its rate in the second one. */
-    String kept(String before, String after) {
+    public String kept(String before, String after) {
         StringBuilder text = new StringBuilder();
         for (String server : servers) {
             OptionalDouble first = figure(before, server, Figure.RATE);
@@ -158,11 +157,11 @@ public final class Comparison {
         return shown(figure(workload, server, figure), figure.decimals());
     }
 
-    static String shown(OptionalDouble value, int decimals) {
+    public static String shown(OptionalDouble value, int decimals) {
         return value.isEmpty() ? "" : String.format(Locale.ROOT, "%,." + decimals + "f", value.getAsDouble());
     }
 
-    static <T> double median(List<T> measured, ToDoubleFunction<T> figure) {
+    public static <T> double median(List<T> measured, ToDoubleFunction<T> figure) {
         double[] sorted = measured.stream().mapToDouble(figure).sorted().toArray();
         int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;

@@ -1,9 +1,12 @@
-package io.kvorum.benchmarks.profile;
+package io.kvorum.benchmarks.performance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.kvorum.benchmarks.check.Table;
+import io.kvorum.benchmarks.profile.Method;
+import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.result.Table;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.check;
+package io.kvorum.benchmarks.report.model;
 
 import java.io.IOException;
 import java.util.function.Consumer;

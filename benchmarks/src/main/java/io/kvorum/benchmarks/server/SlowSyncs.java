@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.disk;
+package io.kvorum.benchmarks.server;
 
 import java.io.BufferedReader;
 import java.io.Closeable;

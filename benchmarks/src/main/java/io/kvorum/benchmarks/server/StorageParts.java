@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.jmh;
+package io.kvorum.benchmarks.server;
 
 import io.kvorum.spi.KvorumPlugin;
 import io.kvorum.spi.config.Config;

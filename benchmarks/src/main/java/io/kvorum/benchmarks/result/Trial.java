@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.compare;
+package io.kvorum.benchmarks.result;
 
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -42,28 +42,4 @@ public interface Trial {
 
     /** @param progress takes what is to be known besides the figures */
     List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException;
-
-    /**
-     * All except {@link FirstMinutes}, which has its own options.
-     *
-     * @param keys that puts are spread over
-     * @param warmup seconds of load before what is to be measured warm
-     * @param storeKeys sizes at which a growing store is measured, ascending
-     * @param seconds per load on such a store, and on a young server
-     */
-    static List<Trial> all(long keys, double warmup, List<Long> storeKeys, double seconds) {
-        return List.of(
-                new GrowingStore(storeKeys, seconds),
-                new ColdStart("cold", keys, 60_000, 4),
-                new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0),
-                YoungServer.ofEachKind(keys, seconds),
-                YoungServer.ofOneCaller(keys, seconds),
-                new Footprint(),
-                new RollingRestart(warmup, 3),
-                new Waiters(10_000),
-                new ArchiveLoss(keys, warmup),
-                new KeyHash(1_000_000),
-                new FullStore(FullStore.Work.SNAPSHOT, 1024, 10),
-                new FullStore(FullStore.Work.DEFRAGMENTATION, 1024, 10));
-    }
 }

@@ -1,6 +1,5 @@
-package io.kvorum.benchmarks.compare;
+package io.kvorum.benchmarks.result;
 
-import io.kvorum.benchmarks.check.Table;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

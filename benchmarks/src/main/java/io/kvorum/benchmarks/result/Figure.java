@@ -1,4 +1,4 @@
-package io.kvorum.benchmarks.compare;
+package io.kvorum.benchmarks.result;
 
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.server.DiskShares;
@@ -51,26 +51,26 @@ public enum Figure {
         this.decimals = decimals;
     }
 
-    String title() {
+    public String title() {
         return title;
     }
 
-    int decimals() {
+    public int decimals() {
         return decimals;
     }
 
     /** Whether one server's figure divided by another's says something of them. */
-    boolean isComparable() {
+    public boolean isComparable() {
         return !List.of(LEASES_LEFT, LEASES_LOST, ELECTIONS, FAILURES, OTHER_RESULTS, STOLEN, OTHERS)
                 .contains(this);
     }
 
-    boolean higherIsBetter() {
+    public boolean higherIsBetter() {
         return this == RATE || this == STREAMED || this == RATE_KEPT || this == RATE_GROWN || this == WAITING;
     }
 
     /** What a run under load tells. */
-    static Map<Figure, Double> of(Measurement measured) {
+    public static Map<Figure, Double> of(Measurement measured) {
         Map<Figure, Double> figures = new EnumMap<>(Figure.class);
         figures.put(RATE, measured.rate());
         figures.put(P50, measured.milliseconds(50));

@@ -1,7 +1,9 @@
-package io.kvorum.benchmarks.profile;
+package io.kvorum.benchmarks.performance;
 
-import static io.kvorum.benchmarks.profile.Numbers.text;
+import static io.kvorum.benchmarks.performance.Numbers.text;
 
+import io.kvorum.benchmarks.profile.Method;
+import io.kvorum.benchmarks.profile.Profile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,14 +11,14 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 
 /** States in words where each candidate differs most from the baseline, and what the figures leave out. */
-public final class Findings {
+final class Findings {
     /** A JVM reads some of its own files late, so a few reads from the disk do not show that the data left the page cache. */
     private static final double DISK_READ_BYTES_IGNORED = 4 << 20;
 
     /** A method that accounts for less of a difference does not explain it. */
     private static final double EXPLAINING_PERCENT = 50;
 
-    private record MethodDifference(Difference difference, Method method) {
+    private record MethodDifference(ProfileDifference difference, Method method) {
         /** Zero unless the candidate takes longer. */
         double size() {
             return difference.relative(Math.max(0, difference.in(method)));
@@ -27,12 +29,12 @@ public final class Findings {
     private final BinaryOperator<String> rateLabel;
 
     /** @param rateLabel says, for a workload and a candidate, whether its rate differs from the baseline's by more than the noise */
-    public Findings(Profiles profiles, BinaryOperator<String> rateLabel) {
+    Findings(Profiles profiles, BinaryOperator<String> rateLabel) {
         this.profiles = profiles;
         this.rateLabel = rateLabel;
     }
 
-    public List<String> sentences() {
+    List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         profiles.servers().stream().skip(1).forEach(candidate -> sentences.addAll(differences(candidate)));
         for (String server : profiles.servers()) {
@@ -49,11 +51,11 @@ public final class Findings {
 
     /** The workload whose rate differs most, and the method that loses the most time unless the first sentence names it. */
     private List<String> differences(String candidate) {
-        List<Difference> all = Difference.of(profiles, candidate);
+        List<ProfileDifference> all = ProfileDifference.of(profiles, candidate);
         if (all.isEmpty()) {
             return List.of();
         }
-        Difference largest = all.stream()
+        ProfileDifference largest = all.stream()
                 .max(Comparator.comparingDouble(difference -> difference.relative(difference.elapsed())))
                 .orElseThrow();
         List<String> sentences = new ArrayList<>(List.of(ofRate(candidate, largest)));
@@ -66,7 +68,7 @@ public final class Findings {
         return sentences;
     }
 
-    private String ofRate(String candidate, Difference difference) {
+    private String ofRate(String candidate, ProfileDifference difference) {
         return "The largest difference between %s and %s is in %s (%s): %s takes %s µs per operation instead of %s µs, and %s µs of CPU time instead of %s µs.%s"
                 .formatted(
                         candidate,
@@ -81,7 +83,7 @@ public final class Findings {
                         difference.hasCalls() ? " " + cause(difference) : "");
     }
 
-    private static String cause(Difference difference) {
+    private static String cause(ProfileDifference difference) {
         String elsewhere = " Compare the other methods, the background calls and the CPU time.";
         return difference
                 .cause()
@@ -96,7 +98,7 @@ public final class Findings {
                 .orElse("No method that requests wait for contributes to it." + elsewhere);
     }
 
-    private static String ofMethod(String candidate, Difference difference, Method method) {
+    private static String ofMethod(String candidate, ProfileDifference difference, Method method) {
         return "The method in which %s loses the most time is %s, in %s: %s.%s"
                 .formatted(
                         candidate,

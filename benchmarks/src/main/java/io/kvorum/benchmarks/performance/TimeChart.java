@@ -1,17 +1,18 @@
-package io.kvorum.benchmarks.profile;
+package io.kvorum.benchmarks.performance;
 
-import static io.kvorum.benchmarks.profile.Numbers.text;
+import static io.kvorum.benchmarks.performance.Numbers.text;
 
 import com.google.common.html.HtmlEscapers;
 import com.google.errorprone.annotations.FormatMethod;
-import io.kvorum.benchmarks.check.Section;
 import io.kvorum.benchmarks.plot.LineCharts;
 import io.kvorum.benchmarks.profile.Method.Group;
+import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.report.model.Section;
 import java.util.List;
 import java.util.Locale;
 
 /** Draws the time per operation as a stacked bar for each workload and server. */
-public final class TimeChart {
+final class TimeChart {
     private static final String CAPTION =
             "Each call's time is divided among the workload's operations. The black mark is the"
                     + " elapsed time per operation, the inverse of the rate; a request's latency is a multiple of it, because it also waits for"
@@ -39,7 +40,7 @@ public final class TimeChart {
     }
 
     /** Empty if no call was measured. */
-    public static List<Section.Chart> of(Profiles profiles) {
+    static List<Section.Chart> of(Profiles profiles) {
         return profiles.workloads().stream()
                         .allMatch(workload -> profiles.methods(workload).isEmpty())
                 ? List.of()

@@ -1,5 +1,6 @@
-package io.kvorum.benchmarks.check;
+package io.kvorum.benchmarks.report.model;
 
+import io.kvorum.benchmarks.result.Table;
 import java.util.List;
 import java.util.stream.Stream;
 

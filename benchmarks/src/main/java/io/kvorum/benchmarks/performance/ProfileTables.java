@@ -1,9 +1,11 @@
-package io.kvorum.benchmarks.profile;
+package io.kvorum.benchmarks.performance;
 
-import static io.kvorum.benchmarks.profile.Numbers.text;
+import static io.kvorum.benchmarks.performance.Numbers.text;
 
-import io.kvorum.benchmarks.check.Table;
-import io.kvorum.benchmarks.check.Table.Cell;
+import io.kvorum.benchmarks.profile.Method;
+import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.result.Table;
+import io.kvorum.benchmarks.result.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** The report's tables of profiles. A cell's text is the figure of all runs together, and its rounds are those of each run. */
-public final class ProfileTables {
+final class ProfileTables {
     private static final String NOT_MEASURED = "not measured";
 
     private record Column(String heading, ToDoubleBiFunction<Profile, Method> figure) {}
@@ -27,11 +29,11 @@ public final class ProfileTables {
 
     private final Profiles profiles;
 
-    public ProfileTables(Profiles profiles) {
+    ProfileTables(Profiles profiles) {
         this.profiles = profiles;
     }
 
-    public List<Table> tables() {
+    List<Table> tables() {
         List<Table> tables = new ArrayList<>(List.of(differences(), caches()));
         profiles.workloads().forEach(workload -> tables.add(calls(workload)));
         return tables;
@@ -40,7 +42,7 @@ public final class ProfileTables {
     private Table differences() {
         List<List<Cell>> rows = new ArrayList<>();
         for (String candidate : profiles.servers().subList(1, profiles.servers().size())) {
-            for (Difference difference : Difference.of(profiles, candidate)) {
+            for (ProfileDifference difference : ProfileDifference.of(profiles, candidate)) {
                 Optional<Method> cause = difference.cause();
                 rows.add(Table.row(
                         difference.workload(),

@@ -1,5 +1,7 @@
-package io.kvorum.benchmarks.profile;
+package io.kvorum.benchmarks.performance;
 
+import io.kvorum.benchmarks.profile.Method;
+import io.kvorum.benchmarks.profile.Profile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,23 +9,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The profiles of several servers, by workload and round. */
-public final class Profiles {
+final class Profiles {
     private final List<String> servers;
     private final Map<String, Map<String, List<Profile>>> byWorkload = new LinkedHashMap<>();
 
     /** @param servers the first one is the baseline */
-    public Profiles(List<String> servers) {
+    Profiles(List<String> servers) {
         this.servers = List.copyOf(servers);
     }
 
-    public void add(String workload, String server, Profile profile) {
+    void add(String workload, String server, Profile profile) {
         byWorkload
                 .computeIfAbsent(workload, first -> new LinkedHashMap<>())
                 .computeIfAbsent(server, first -> new ArrayList<>())
                 .add(profile);
     }
 
-    public List<String> servers() {
+    List<String> servers() {
         return servers;
     }
 
@@ -40,7 +42,7 @@ public final class Profiles {
      * All runs as one; empty if the server did not complete the workload. Medians of the runs would not add up, and would hide a call
      * that most runs do not make, such as a flush.
      */
-    public Optional<Profile> total(String workload, String server) {
+    Optional<Profile> total(String workload, String server) {
         return runs(workload, server).stream().reduce(Profile::plus);
     }
 

@@ -2,33 +2,29 @@ package io.kvorum.benchmarks.compare;
 
 import static io.kvorum.benchmarks.result.Comparison.median;
 
+import com.google.common.base.Preconditions;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
-import io.kvorum.benchmarks.server.MeasuredState;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** What the clients of a cluster notice while a member that was away for long catches up by a snapshot. */
 public final class CatchUpRun {
     static final int VALUE_BYTES = 4096;
     private static final int PUTS_PER_SECOND = 200;
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long POLL_MILLIS = 200;
     private static final long CATCH_UP_SECONDS_MAX = 600;
     /** Puts without one member in later rounds: more than any server keeps in its log for one. */
     private static final int PUTS_BETWEEN = 40_000;
@@ -89,10 +85,7 @@ public final class CatchUpRun {
             TimeUnit.NANOSECONDS.sleep(restedAt.get(server.name()) - System.nanoTime());
         }
         MeasuredMember leader = server.awaitLeader();
-        MeasuredMember away = server.members().stream()
-                .filter(member -> member != leader)
-                .findFirst()
-                .orElseThrow();
+        MeasuredMember away = server.otherThan(leader);
         away.stop(true);
         try (LoadConnections connections = new LoadConnections(server.addressesExcept(away), 8)) {
             Driver driver = new Driver(connections, server.pids());
@@ -104,10 +97,13 @@ public final class CatchUpRun {
             Measurement before = driver.openLoop(puts, PUTS_PER_SECOND, secondsBefore);
             long sentBefore = snapshotsSent(leader);
             away.start();
-            Arrival arrival = new Arrival(
-                    away, MeasuredState.of(leader.address()).orElseThrow().committed());
+            long committed = leader.address().call(2, BlockingClient::status).getRaftIndex();
+            CompletableFuture<Boolean> caughtUp = CompletableFuture.supplyAsync(() -> away.await(
+                    client -> client.status().getRaftAppliedIndex() >= committed, POLL_MILLIS, CATCH_UP_SECONDS_MAX));
             Measurement during =
-                    new Driver(connections, server.pids()).openLoop(puts, PUTS_PER_SECOND, n -> !arrival.isReached());
+                    new Driver(connections, server.pids()).openLoop(puts, PUTS_PER_SECOND, n -> !caughtUp.isDone());
+            Preconditions.checkState(
+                    caughtUp.join(), "a member of %s exited, or did not catch up in time", server.name());
             Result result = new Result(fill, before, during, snapshotsSent(leader) - sentBefore);
             progress.printf(
                     "%s caught up in %.1f s with %d snapshots: p99 %.2f ms before, %.2f ms during%n",
@@ -122,51 +118,13 @@ public final class CatchUpRun {
         }
     }
 
-    /** Watches, on a thread of its own, for a member to reach an index. */
-    private static final class Arrival {
-        private final Thread poller;
-
-        Arrival(MeasuredMember member, long target) {
-            long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(CATCH_UP_SECONDS_MAX);
-            poller = new Thread(() -> {
-                while (System.nanoTime() < giveUp
-                        && MeasuredState.of(member.address()).isEmpty()) {
-                    LockSupport.parkNanos(POLL_NANOS);
-                }
-                // One connection from here on: what the watching costs must not be counted as the catching up's.
-                try (LoadConnections one = new LoadConnections(member.address(), 1)) {
-                    while (System.nanoTime() < giveUp && applied(one) < target) {
-                        LockSupport.parkNanos(POLL_NANOS);
-                    }
-                }
-            });
-            poller.setDaemon(true);
-            poller.start();
-        }
-
-        private static long applied(LoadConnections one) {
-            return MeasuredState.of(one).map(MeasuredState::applied).orElse(-1L);
-        }
-
-        boolean isReached() {
-            return !poller.isAlive();
-        }
-    }
-
-    private static long snapshotsSent(MeasuredMember leader) throws InterruptedException {
-        HttpRequest asked = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + leader.address().port() + "/metrics"))
-                .build();
-        try {
-            return HttpClient.newHttpClient()
-                    .send(asked, BodyHandlers.ofLines())
-                    .body()
-                    .filter(line -> line.startsWith(SNAPSHOTS_SENT))
-                    .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .sum();
-        } catch (IOException silent) {
-            throw new IllegalStateException("the leader shows no metrics", silent);
-        }
+    private static long snapshotsSent(MeasuredMember leader) {
+        String metrics = leader.address().metrics();
+        Preconditions.checkState(!metrics.isEmpty(), "the leader shows no metrics");
+        return metrics.lines()
+                .filter(line -> line.startsWith(SNAPSHOTS_SENT))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 
     /** A table in Markdown: one line per server, medians over its rounds. */

@@ -54,8 +54,7 @@ final class ColdStart implements Trial {
             server.launch();
             server.awaitAnswer(server.members().get(0));
             double answered = (System.nanoTime() - begun) / 1e9;
-            double cpu =
-                    server.pids().stream().mapToDouble(ProcessUsage::cpuSeconds).sum();
+            double cpu = ProcessUsage.cpuSeconds(server.pids());
             TimeUnit.SECONDS.sleep(idleSeconds);
             ResidentMemory idle = ResidentMemory.of(server.pids());
             Map<Figure, Double> figures = Figure.of(

@@ -48,8 +48,7 @@ record RenewingLeases(long leases, double secondsMax) implements Trial {
     }
 
     private Map<Figure, Double> measure(MeasuredServer server) throws InterruptedException {
-        List<ClientAddress> members =
-                server.members().stream().map(MeasuredMember::address).toList();
+        List<ClientAddress> members = server.addresses();
         List<LeasedKeys> sets = new ArrayList<>();
         List<LeaseRenewer> renewers = new ArrayList<>();
         try {

@@ -51,8 +51,7 @@ final class RollingRestart implements Trial {
         try (MeasuredServer server = command.start()) {
             server.drive(Workload.puts(300, 30, 1_000), Long.MAX_VALUE, warmup);
             FutureTask<List<Double>> restarts = new FutureTask<>(() -> restartAll(server));
-            try (LoadConnections clients = LoadConnections.overAll(
-                    server.members().stream().map(MeasuredMember::address).toList(), CLIENTS)) {
+            try (LoadConnections clients = LoadConnections.overAll(server.addresses(), CLIENTS)) {
                 new Thread(restarts, "rolling restart").start();
                 // The processes change: there is no CPU time to be told.
                 Measurement puts = new Driver(clients, List.of())

@@ -1,14 +1,11 @@
 package io.kvorum.benchmarks.disk;
 
-import com.google.common.io.Resources;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.benchmarks.report.model.Section;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -107,10 +104,7 @@ final class CheckedCluster implements AutoCloseable {
         follower.start();
         running.add(follower);
         verify("the catch-up of a follower");
-        URI metrics = URI.create("http://127.0.0.1:" + follower.address().port() + "/metrics");
-        return SNAPSHOT_RECEIVED
-                .matcher(Resources.toString(metrics.toURL(), StandardCharsets.UTF_8))
-                .find();
+        return SNAPSHOT_RECEIVED.matcher(follower.address().metrics()).find();
     }
 
     /** Waits until all members serve reads, verifies their keys, and returns the highest term. */

@@ -25,10 +25,6 @@ interface Mounts {
     default String run(Object... words) throws IOException {
         List<String> command = new ArrayList<>(commandPrefix());
         Stream.of(words).map(Object::toString).forEach(command::add);
-        ProgramRun run = ProgramRun.of(command);
-        if (run.status() != 0) {
-            throw new IOException(String.join(" ", command) + " failed: " + run.output());
-        }
-        return run.output();
+        return ProgramRun.outputOf(command);
     }
 }

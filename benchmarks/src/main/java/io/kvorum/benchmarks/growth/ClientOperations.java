@@ -4,9 +4,6 @@ import static io.kvorum.benchmarks.growth.Session.expect;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
-import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
 import io.kvorum.api.authpb.Permission;
 import io.kvorum.api.etcdserverpb.AuthRoleAddRequest;
 import io.kvorum.api.etcdserverpb.AuthRoleDeleteRequest;
@@ -19,12 +16,13 @@ import io.kvorum.api.v3lockpb.LockRequest;
 import io.kvorum.api.v3lockpb.LockResponse;
 import io.kvorum.api.v3lockpb.UnlockRequest;
 import io.kvorum.api.v3lockpb.UnlockResponse;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.LoadConnections;
-import io.kvorum.benchmarks.load.RawCalls;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 
 /** Operations that grow with the number of clients: their connections, their roles, and their places in the queue of a lock. */
 final class ClientOperations {
@@ -35,20 +33,17 @@ final class ClientOperations {
     static void connections(Session session, int count) throws InterruptedException {
         session.put(0);
         RangeRequest read = RangeRequest.newBuilder().setKey(session.key(0)).build();
-        MethodDescriptor<byte[], byte[]> range = RawCalls.method("KV/Range", MethodType.UNARY, true);
+
         try (LoadConnections clients = session.connect(count)) {
+            IntFunction<CompletableFuture<?>> firstRead =
+                    n -> new BlockingClient(clients.of(n), Session.TIMEOUT_SECONDS)
+                            .start("KV/Range", read, RangeResponse.parser())
+                            .thenAccept(response -> expect("keys", 1, response.getKvsCount()));
             session.stopwatch()
-                    .once(
-                            "open N connections, with a read on each",
-                            () -> Session.forEach(
-                                    count,
-                                    n -> Session.call(clients.of(n), range, read, RangeResponse.parser())
-                                            .thenAccept(response -> expect("keys", 1, response.getKvsCount()))));
-            session.stopwatch()
-                    .repeat(
-                            "read beside N idle connections",
-                            () -> expect(
-                                    "keys", 1, session.range(read.toBuilder()).getKvsCount()));
+                    .once("open N connections, with a read on each", () -> Session.forEach(count, firstRead));
+            Stopwatch.Action oneRead =
+                    () -> expect("keys", 1, session.range(read.toBuilder()).getKvsCount());
+            session.stopwatch().repeat("read beside N idle connections", oneRead);
         }
     }
 
@@ -64,21 +59,21 @@ final class ClientOperations {
         Message delete = AuthRoleDeleteRequest.newBuilder().setRole(role).build();
         session.stopwatch().repeat("add, change and delete a role, beside N", () -> {
             addRole(session, role).join();
-            session.call(0, "Auth/RoleGrantPermission", grant, Empty.parser()).join();
-            session.call(0, "Auth/RoleDelete", delete, Empty.parser()).join();
+            session.client(0).call("Auth/RoleGrantPermission", grant);
+            session.client(0).call("Auth/RoleDelete", delete);
         });
         session.stopwatch()
                 .repeat("list N roles", () -> expect("roles", Math.max(count, present), countRoles(session)));
     }
 
     private static CompletableFuture<Empty> addRole(Session session, String name) {
-        return session.call(
-                0, "Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(name).build(), Empty.parser());
+        Message request = AuthRoleAddRequest.newBuilder().setName(name).build();
+        return session.client(0).start("Auth/RoleAdd", request, Empty.parser());
     }
 
     private static int countRoles(Session session) {
-        return session.call(0, "Auth/RoleList", AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser())
-                .join()
+        return session.client(0)
+                .call("Auth/RoleList", AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser())
                 .getRolesCount();
     }
 
@@ -116,28 +111,13 @@ final class ClientOperations {
     }
 
     private static CompletableFuture<LockResponse> lock(Session session, int client, long lease) {
-        return callLock(
-                session,
-                client,
-                "Lock",
-                LockRequest.newBuilder().setName(session.name()).setLease(lease).build(),
-                LockResponse.parser());
+        Message request =
+                LockRequest.newBuilder().setName(session.name()).setLease(lease).build();
+        return session.client(client).start("v3lockpb.Lock/Lock", request, LockResponse.parser());
     }
 
     private static CompletableFuture<UnlockResponse> unlock(Session session, int client, LockResponse held) {
-        return callLock(
-                session,
-                client,
-                "Unlock",
-                UnlockRequest.newBuilder().setKey(held.getKey()).build(),
-                UnlockResponse.parser());
-    }
-
-    private static <T> CompletableFuture<T> callLock(
-            Session session, int client, String name, Message request, Parser<T> response) {
-        MethodDescriptor<byte[], byte[]> method = RawCalls.PUT.toBuilder()
-                .setFullMethodName("v3lockpb.Lock/" + name)
-                .build();
-        return Session.call(session.channel(client), method, request, response);
+        Message request = UnlockRequest.newBuilder().setKey(held.getKey()).build();
+        return session.client(client).start("v3lockpb.Lock/Unlock", request, UnlockResponse.parser());
     }
 }

@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.growth;
 
 import static io.kvorum.benchmarks.growth.Session.expect;
 
+import com.google.protobuf.Message;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -10,6 +11,7 @@ import io.kvorum.api.etcdserverpb.LeaseLeasesRequest;
 import io.kvorum.api.etcdserverpb.LeaseLeasesResponse;
 import io.kvorum.api.etcdserverpb.LeaseRevokeRequest;
 import io.kvorum.api.etcdserverpb.LeaseRevokeResponse;
+import java.util.function.IntFunction;
 
 /** Many leases, none of which expires. */
 final class LeaseOperations {
@@ -44,24 +46,22 @@ final class LeaseOperations {
                 LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build();
         Session.forEach(
                 ids.length,
-                n -> session.call(n, "Lease/LeaseGrant", request, LeaseGrantResponse.parser())
+                n -> session.client(n)
+                        .start("Lease/LeaseGrant", request, LeaseGrantResponse.parser())
                         .thenAccept(granted -> ids[n] = granted.getID()));
     }
 
     static void revoke(Session session, long[] ids) throws InterruptedException {
+        IntFunction<Message> request =
+                n -> LeaseRevokeRequest.newBuilder().setID(ids[n]).build();
         Session.forEach(
                 ids.length,
-                n -> session.call(
-                        n,
-                        "Lease/LeaseRevoke",
-                        LeaseRevokeRequest.newBuilder().setID(ids[n]).build(),
-                        LeaseRevokeResponse.parser()));
+                n -> session.client(n).start("Lease/LeaseRevoke", request.apply(n), LeaseRevokeResponse.parser()));
     }
 
     private static int countLeases(Session session) {
-        return session.call(
-                        0, "Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.parser())
-                .join()
+        return session.client(0)
+                .call("Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.parser())
                 .getLeasesCount();
     }
 }

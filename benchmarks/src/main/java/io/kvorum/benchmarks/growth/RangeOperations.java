@@ -54,12 +54,8 @@ final class RangeOperations {
                 .setKey(session.key(0))
                 .setRangeEnd(session.key(deleted))
                 .build();
-        expect(
-                "deleted keys",
-                (long) deleted,
-                session.call(0, "KV/DeleteRange", consume, DeleteRangeResponse.parser())
-                        .join()
-                        .getDeleted());
+        DeleteRangeResponse response = session.client(0).call("KV/DeleteRange", consume, DeleteRangeResponse.parser());
+        expect("deleted keys", (long) deleted, response.getDeleted());
 
         read(session, "head of a queue behind N deleted keys", session.allKeys().setLimit(1), 1, deleted);
     }

@@ -45,14 +45,14 @@ public final class Stopwatch {
 
     private void measure(String row, int repetitions, double seconds, Action action) throws InterruptedException {
         List<Double> measured = new ArrayList<>();
-        double cpuBefore = cpuSeconds();
+        double cpuBefore = ProcessUsage.cpuSeconds(pids);
         long end = System.nanoTime() + (long) (seconds * 1e9);
         while (measured.size() < repetitions || System.nanoTime() < end) {
             long begun = System.nanoTime();
             action.run();
             measured.add((System.nanoTime() - begun) / 1e9);
         }
-        add(row, measured, cpuSeconds() - cpuBefore);
+        add(row, measured, ProcessUsage.cpuSeconds(pids) - cpuBefore);
     }
 
     /** Adds durations, and the server's CPU time for all of them, both in seconds. */
@@ -70,9 +70,5 @@ public final class Stopwatch {
                         1e3 * Quantiles.median().compute(seconds),
                         1e3 * cpuSeconds.getOrDefault(row, 0.0) / seconds.size())));
         return timings;
-    }
-
-    private double cpuSeconds() {
-        return pids.stream().mapToDouble(ProcessUsage::cpuSeconds).sum();
     }
 }

@@ -3,11 +3,9 @@ package io.kvorum.benchmarks.growth;
 import com.google.common.base.Preconditions;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
-import io.grpc.Status;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.RawCalls;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,25 +25,13 @@ final class Streams<T> {
     Streams(Session session, String method, Parser<T> parser) {
         this.method = method;
         for (int i = 0; i < STREAMS; i++) {
-            ClientCall<byte[], byte[]> call = session.channel(i)
-                    .newCall(RawCalls.method(method, MethodType.BIDI_STREAMING, true), CallOptions.DEFAULT);
-            call.start(
-                    new ClientCall.Listener<>() {
-                        @Override
-                        public void onMessage(byte[] message) {
-                            responses.add(() -> Session.parse(parser, message));
-                        }
-
-                        @Override
-                        public void onClose(Status status, Metadata trailers) {
-                            responses.add(() -> {
-                                throw new IllegalStateException("a stream of " + method + " has ended: " + status);
-                            });
-                        }
-                    },
-                    new Metadata());
-            call.request(Integer.MAX_VALUE);
-            calls.add(call);
+            calls.add(RawCalls.stream(
+                    session.client(i).channel(),
+                    RawCalls.method(method, MethodType.BIDI_STREAMING, true),
+                    response -> responses.add(() -> BlockingClient.parse(method, response, parser)),
+                    status -> responses.add(() -> {
+                        throw new IllegalStateException("a stream of " + method + " has ended: " + status);
+                    })));
         }
     }
 

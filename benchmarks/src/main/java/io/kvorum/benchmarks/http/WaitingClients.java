@@ -5,6 +5,10 @@ import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Recording;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +39,7 @@ public final class WaitingClients implements AutoCloseable {
     public void open() throws InterruptedException {
         for (int opened = 0; opened < count; opened += AT_ONCE) {
             List<ChannelFuture> next = IntStream.range(opened, Math.min(count, opened + AT_ONCE))
-                    .mapToObj(i -> connections.connect(new Client()))
+                    .mapToObj(i -> connections.connect(new Client()::receive, () -> {}))
                     .toList();
             for (ChannelFuture connected : next) {
                 HttpConnections.send(connected.sync().channel(), waiting.request());
@@ -49,17 +53,7 @@ public final class WaitingClients implements AutoCloseable {
 
     /** Writes once; latencies are those from the write to each client's event, failures are clients without one. */
     public Measurement wake(List<Long> serverPids) throws InterruptedException {
-        Channel writer = connections.open(new AnswerListener() {
-            @Override
-            public void ended(int status) {
-                // The events are what counts.
-            }
-
-            @Override
-            public void lost() {
-                // Then there are no events either.
-            }
-        });
+        Channel writer = connections.connect(part -> {}, () -> {}).sync().channel();
         recording = new Recording(serverPids);
         HttpConnections.send(writer, waiting.write());
         woken.await(SECONDS_MAX, TimeUnit.SECONDS);
@@ -73,18 +67,25 @@ public final class WaitingClients implements AutoCloseable {
         connections.close();
     }
 
-    private final class Client implements AnswerListener {
+    private final class Client {
         private int lines;
 
-        @Override
-        public void begun(int status) {
-            if (status == 200 && waiting.linesBefore() == 0) {
+        void receive(HttpObject part) {
+            if (part instanceof HttpResponse response
+                    && response.status().code() == 200
+                    && waiting.linesBefore() == 0) {
                 accepted.countDown();
+            }
+            if (part instanceof HttpContent body) {
+                body.content()
+                        .toString(StandardCharsets.ISO_8859_1)
+                        .chars()
+                        .filter(character -> character == '\n')
+                        .forEach(lineEnd -> line());
             }
         }
 
-        @Override
-        public void line() {
+        private void line() {
             lines++;
             if (lines == waiting.linesBefore()) {
                 accepted.countDown();
@@ -92,16 +93,6 @@ public final class WaitingClients implements AutoCloseable {
                 recording.success(recording.begun(), System.nanoTime());
                 woken.countDown();
             }
-        }
-
-        @Override
-        public void ended(int status) {
-            // A v2 client has had its event then.
-        }
-
-        @Override
-        public void lost() {
-            // It is missing among those that were woken.
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.jmh;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.kvorum.benchmarks.server.StorageParts;
 import io.kvorum.spi.Bytes;
 import io.kvorum.spi.runtime.Lane;
@@ -12,33 +14,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
-import org.openjdk.jmh.annotations.Warmup;
 
 /** Time of the calls that the engine makes to a storage backend, through its port, on real files. */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Fork(value = 1, jvmArgsAppend = "-Xmx2g")
-@Warmup(iterations = 3, time = 2)
-@Measurement(iterations = 5, time = 2)
-public class StorageBenchmark {
+public class StorageBenchmark extends Microbenchmark {
     private static final int BATCH = 100;
     private static final Keyspace ROWS =
             new Keyspace("rows", Keyspace.KeyShape.fixed(Long.BYTES), Keyspace.SizeClass.BULK);
@@ -79,11 +64,7 @@ public class StorageBenchmark {
     @TearDown(Level.Iteration)
     public void delete() throws IOException {
         runtime.run(writer, backend::close);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
     /** A batch of 100 new rows, in ascending order as revisions are. */

@@ -1,8 +1,8 @@
 package io.kvorum.benchmarks.kubernetes;
 
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.benchmarks.load.BlockingClient;
+import io.kvorum.benchmarks.load.RawCalls;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,8 +45,9 @@ final class CachedGets {
     @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
     void start() {
         long start = System.nanoTime();
-        CompletableFuture<?> get = readRevision()
-                .thenCompose(watcher::whenReached)
+        BlockingClient gets = client.on(StoreClient.Connection.GETS);
+        CompletableFuture<?> get = RawCalls.call(gets.channel(), ResponseSummaries.RANGE, gets.options(), request)
+                .thenCompose(page -> watcher.whenReached(page.revision))
                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .handle((reached, failure) -> {
                     finish(start, failure);
@@ -64,28 +65,6 @@ final class CachedGets {
             return;
         }
         latencies.recordValue(System.nanoTime() - start);
-    }
-
-    private CompletableFuture<Long> readRevision() {
-        CompletableFuture<Long> revision = new CompletableFuture<>();
-        ClientCalls.asyncUnaryCall(
-                client.channel(StoreClient.Connection.GETS).newCall(ResponseSummaries.RANGE, StoreClient.timeout()),
-                request,
-                new StreamObserver<>() {
-                    @Override
-                    public void onNext(ResponseSummaries.Page page) {
-                        revision.complete(page.revision);
-                    }
-
-                    @Override
-                    public void onError(Throwable failure) {
-                        revision.completeExceptionally(failure);
-                    }
-
-                    @Override
-                    public void onCompleted() {}
-                });
-        return revision;
     }
 
     /** Waits for the GETs in flight, which may be the slowest, and records the figures. */

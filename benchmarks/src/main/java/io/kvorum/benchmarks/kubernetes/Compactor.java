@@ -45,7 +45,7 @@ final class Compactor {
         compactedRevision = revision;
         begin();
         try {
-            client.compact(revision);
+            client.withLongTimeout(StoreClient.Connection.CONTROL).compact(revision);
         } catch (StatusRuntimeException failure) {
             // Another client, or automatic compaction, may have been faster.
             if (!isCompacted(failure)) {

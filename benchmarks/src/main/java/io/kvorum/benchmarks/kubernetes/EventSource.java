@@ -31,7 +31,7 @@ final class EventSource {
     void create() {
         long now = System.nanoTime();
         if (lease == 0 || now - leaseGranted > TimeUnit.SECONDS.toNanos(reuseSeconds)) {
-            lease = client.grantLease((long) ttlSeconds + reuseSeconds);
+            lease = client.on(StoreClient.Connection.CONTROL).grantLease((long) ttlSeconds + reuseSeconds);
             leaseGranted = now;
         }
         if (inFlight.tryAcquire()) {

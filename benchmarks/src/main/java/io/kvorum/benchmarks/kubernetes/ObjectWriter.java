@@ -1,10 +1,7 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.Compare;
 import io.kvorum.api.etcdserverpb.PutRequest;
@@ -14,7 +11,7 @@ import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
 import io.kvorum.benchmarks.load.PodValues;
-import io.kvorum.benchmarks.load.RawCalls;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,59 +76,52 @@ final class ObjectWriter {
                 .addFailure(RequestOp.newBuilder()
                         .setRequestRange(RangeRequest.newBuilder().setKey(key)))
                 .build();
-        Write write = new Write(key, request.toByteArray());
+        Write write = new Write(key, request);
         if (log.admit(write.result, key.size() + value.length)) {
             write.send();
         }
         return write.result;
     }
 
-    private final class Write extends ClientCall.Listener<byte[]> {
+    private final class Write {
         private final CompletableFuture<Long> result = new CompletableFuture<>();
         private final long start = System.nanoTime();
         private final ByteString key;
-        private final byte[] request;
-        private byte[] response = {};
+        private final TxnRequest request;
         private int attempts;
 
-        Write(ByteString key, byte[] request) {
+        Write(ByteString key, TxnRequest request) {
             this.key = key;
             this.request = request;
         }
 
         void send() {
             attempts++;
-            RawCalls.send(client.channel(connection).newCall(RawCalls.TXN, StoreClient.timeout()), request, this);
+            client.on(connection)
+                    .start("KV/Txn", request, TxnResponse.parser())
+                    .thenAccept(this::complete)
+                    .exceptionally(failure -> {
+                        failed(Objects.requireNonNullElse(failure.getCause(), failure));
+                        return null;
+                    });
         }
 
-        @Override
-        public void onMessage(byte[] message) {
-            response = message;
-        }
-
-        @Override
-        public void onClose(Status status, Metadata trailers) {
-            if (status.isOk()) {
-                complete();
-            } else if (StoreClient.isTransient(status) && attempts < ATTEMPTS) {
+        private void failed(Throwable failure) {
+            if (StoreClient.isTransient(Status.fromThrowable(failure)) && attempts < ATTEMPTS) {
                 log.failed();
                 CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
                         .execute(this::send);
             } else {
-                result.completeExceptionally(status.asRuntimeException());
+                result.completeExceptionally(failure);
             }
         }
 
-        private void complete() {
-            try {
-                long revision = revisionOf(TxnResponse.parseFrom(response));
-                log.acknowledged(revision, key.size() + resource.valueBytes(), System.nanoTime() - start);
-                writes.incrementAndGet();
-                listener.accept(revision);
-                result.complete(revision);
-            } catch (InvalidProtocolBufferException | RuntimeException wrong) {
-                result.completeExceptionally(wrong);
-            }
+        private void complete(TxnResponse response) {
+            long revision = revisionOf(response);
+            log.acknowledged(revision, key.size() + resource.valueBytes(), System.nanoTime() - start);
+            writes.incrementAndGet();
+            listener.accept(revision);
+            result.complete(revision);
         }
 
         private long revisionOf(TxnResponse txn) {

@@ -5,13 +5,14 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.kvorum.api.etcdserverpb.RangeRequest;
+import io.kvorum.benchmarks.load.BlockingClient;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Reads all pods in the three ways that kube-apiserver does, checks their number, and records the slowest read of each kind. */
 final class PodLister {
-    private final StoreClient client;
+    private final BlockingClient client;
     private final Resource pods;
     private final Scenario scenario;
     private final Map<Metric, Double> figures = new EnumMap<>(Metric.class);
@@ -24,10 +25,7 @@ final class PodLister {
         private long keys;
 
         RangeRequest.Builder request() {
-            return RangeRequest.newBuilder()
-                    .setKey(from)
-                    .setRangeEnd(pods.end())
-                    .setRevision(revision);
+            return BlockingClient.keysUnder(pods.prefix()).setKey(from).setRevision(revision);
         }
 
         void advance(ResponseSummaries.Page page) {
@@ -40,7 +38,7 @@ final class PodLister {
     }
 
     PodLister(StoreClient client, Resource pods, Scenario scenario) {
-        this.client = client;
+        this.client = client.withLongTimeout(StoreClient.Connection.LISTS);
         this.pods = pods;
         this.scenario = scenario;
     }
@@ -114,18 +112,18 @@ final class PodLister {
 
     private void readStream(Cursor cursor) {
         ClientCalls.blockingServerStreamingCall(
-                        client.channel(StoreClient.Connection.LISTS),
+                        client.channel(),
                         ResponseSummaries.RANGE_STREAM,
-                        StoreClient.longTimeout(),
+                        client.options(),
                         cursor.request().build().toByteArray())
                 .forEachRemaining(cursor::advance);
     }
 
     private ResponseSummaries.Page range(RangeRequest.Builder request) {
         return ClientCalls.blockingUnaryCall(
-                client.channel(StoreClient.Connection.LISTS),
+                client.channel(),
                 ResponseSummaries.RANGE,
-                StoreClient.longTimeout(),
+                client.options(),
                 request.build().toByteArray());
     }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import com.google.protobuf.ByteString;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Workload;
 import java.util.HexFormat;
 
@@ -30,11 +31,6 @@ record Resource(String name, String prefix, int valueBytes) {
     }
 
     ByteString end() {
-        return endOf(prefix);
-    }
-
-    /** The end of the range of all keys under a prefix that ends with a slash. */
-    static ByteString endOf(String prefix) {
-        return ByteString.copyFromUtf8(prefix.substring(0, prefix.length() - 1) + '0');
+        return BlockingClient.keysUnder(prefix).getRangeEnd();
     }
 }

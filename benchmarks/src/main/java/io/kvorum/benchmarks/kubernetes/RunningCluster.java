@@ -30,7 +30,7 @@ final class RunningCluster implements Target, AutoCloseable {
         client = options.connect();
         try {
             options.logIn(client);
-            StatusResponse status = client.status();
+            StatusResponse status = client.on(StoreClient.Connection.CONTROL).status();
             initialBytes = size(status);
             long quota = status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : options.quotaBytes;
             limitBytes = (long) (QUOTA_SHARE * quota);
@@ -65,7 +65,7 @@ final class RunningCluster implements Target, AutoCloseable {
             options.logIn(client);
             lastLoginNanos = System.nanoTime();
         }
-        StatusResponse status = client.status();
+        StatusResponse status = client.on(StoreClient.Connection.CONTROL).status();
         // A store that compresses may report a smaller size than the one that counts toward its quota.
         requireRoom(Math.max(size(status), allowsCompaction() ? 0 : initialBytes + dataBytes));
         return new Usage((double) status.getDbSize(), Double.NaN, Double.NaN, Double.NaN);
@@ -95,7 +95,7 @@ final class RunningCluster implements Target, AutoCloseable {
     @Override
     public void close() {
         try (client) {
-            client.deleteUnder(prefix);
+            client.on(StoreClient.Connection.CONTROL).deleteUnder(prefix);
         } catch (StatusRuntimeException failure) {
             throw new IllegalStateException(
                     "cannot delete the run's keys (" + failure.getMessage() + "); run: etcdctl del --prefix " + prefix,

@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.kubernetes;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.kvorum.benchmarks.load.PodValues;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -86,23 +88,17 @@ final class Scenario {
 
     /** @throws IllegalArgumentException if an option is out of range */
     void validate() {
-        require(podBytes >= 1 && podBytes <= 1_000_000, "--pod-bytes must be between 1 and 1000000");
-        require(pods == null || storeGigabytes == 0, "use either --pods or --store-gigabytes");
-        require(storeGigabytes >= 0, "--store-gigabytes must not be negative");
-        require(nodes >= 1 && nodes <= 50_000_000, "--nodes must be between 1 and 50000000");
-        require(pods() >= 1 && pods() <= 50_000_000, "the number of pods must be between 1 and 50000000");
-        require(seconds > 0, "--seconds must be positive");
-        require(podWriters >= 1 && leaseWriters >= 1, "--pod-writers and --lease-writers must be at least 1");
-        require(eventRate >= 0 && eventRate <= 100_000, "--event-rate must be between 0 and 100000");
-        require(getRate >= 0 && getRate <= 100_000, "--get-rate must be between 0 and 100000");
-        require(eventTtl >= 1 && pageSize >= 1, "--event-ttl and --page-size must be at least 1");
-        require(scanInterval >= 0 && compactionInterval >= 0, "an interval must not be negative");
-    }
-
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalArgumentException(message);
-        }
+        checkArgument(podBytes >= 1 && podBytes <= 1_000_000, "--pod-bytes must be between 1 and 1000000");
+        checkArgument(pods == null || storeGigabytes == 0, "use either --pods or --store-gigabytes");
+        checkArgument(storeGigabytes >= 0, "--store-gigabytes must not be negative");
+        checkArgument(nodes >= 1 && nodes <= 50_000_000, "--nodes must be between 1 and 50000000");
+        checkArgument(pods() >= 1 && pods() <= 50_000_000, "the number of pods must be between 1 and 50000000");
+        checkArgument(seconds > 0, "--seconds must be positive");
+        checkArgument(podWriters >= 1 && leaseWriters >= 1, "--pod-writers and --lease-writers must be at least 1");
+        checkArgument(eventRate >= 0 && eventRate <= 100_000, "--event-rate must be between 0 and 100000");
+        checkArgument(getRate >= 0 && getRate <= 100_000, "--get-rate must be between 0 and 100000");
+        checkArgument(eventTtl >= 1 && pageSize >= 1, "--event-ttl and --page-size must be at least 1");
+        checkArgument(scanInterval >= 0 && compactionInterval >= 0, "an interval must not be negative");
     }
 
     String describe() {

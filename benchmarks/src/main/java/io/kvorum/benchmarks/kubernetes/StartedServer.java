@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.kubernetes;
 
+import com.google.common.base.Preconditions;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class StartedServer implements Target, AutoCloseable {
 
     private static final Pattern SAFEPOINT = Pattern.compile("Safepoint .*Total: (\\d+) ns");
+
+    private static final long COUNT_TIMEOUT_SECONDS = 1_800;
 
     private final Path output;
     /** Not the output directory: its path may contain spaces, and the launcher splits JVM options at spaces. */
@@ -95,13 +98,9 @@ final class StartedServer implements Target, AutoCloseable {
         member.start();
         server.awaitRead(member);
         double seconds = (System.nanoTime() - start) / 1e9;
-        try (StoreClient reconnected = StoreClient.onLoopback(member.address().port())) {
-            long found = reconnected.count(pods).getCount();
-            if (found != expectedPods) {
-                throw new IllegalStateException(
-                        "after a restart, the store has " + found + " of " + expectedPods + " pods");
-            }
-        }
+        long found = member.address().call(COUNT_TIMEOUT_SECONDS, reconnected -> reconnected.count(pods.prefix()));
+        Preconditions.checkState(
+                found == expectedPods, "after a restart, the store has %s of %s pods", found, expectedPods);
         return seconds;
     }
 

@@ -1,26 +1,17 @@
 package io.kvorum.benchmarks.kubernetes;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
-import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
-import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.api.etcdserverpb.RangeResponse;
-import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.LoadConnections;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to the store under test, and the blocking calls that set up and maintain a run. Thread-safe. */
+/** The connections to the store under test. Thread-safe. */
 final class StoreClient implements AutoCloseable {
     /** Each kind of traffic has its own connection, so that a list does not delay the writes in the client. */
     enum Connection {
@@ -36,8 +27,8 @@ final class StoreClient implements AutoCloseable {
     }
 
     private static final List<Connection> CONNECTIONS = List.of(Connection.values());
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(30);
+    private static final long TIMEOUT_SECONDS = 60;
+    private static final long LONG_TIMEOUT_SECONDS = 1_800;
 
     private final LoadConnections connections;
     private volatile @Nullable ClientInterceptor token;
@@ -50,15 +41,6 @@ final class StoreClient implements AutoCloseable {
     static StoreClient onLoopback(int port) {
         return new StoreClient(
                 i -> NettyChannelBuilder.forTarget("dns:///127.0.0.1:" + port).usePlaintext());
-    }
-
-    static CallOptions timeout() {
-        return CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    /** For requests whose duration grows with the store. */
-    static CallOptions longTimeout() {
-        return CallOptions.DEFAULT.withDeadlineAfter(LONG_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Whether the status indicates an overloaded or temporarily unavailable store. */
@@ -80,42 +62,16 @@ final class StoreClient implements AutoCloseable {
 
     /** Later calls use the new token. */
     void logIn(String user, String password) {
-        token = new BlockingClient(anonymous(Connection.CONTROL), TIMEOUT.toSeconds()).logIn(user, password);
+        token = new BlockingClient(anonymous(Connection.CONTROL), TIMEOUT_SECONDS).logIn(user, password);
     }
 
-    StatusResponse status() {
-        return control(TIMEOUT).status();
+    BlockingClient on(Connection connection) {
+        return new BlockingClient(channel(connection), TIMEOUT_SECONDS);
     }
 
-    /** A linearizable count of the objects; the header has the current revision. */
-    RangeResponse count(Resource resource) {
-        RangeRequest request = RangeRequest.newBuilder()
-                .setKey(resource.start())
-                .setRangeEnd(resource.end())
-                .setCountOnly(true)
-                .build();
-        return control(LONG_TIMEOUT).range(request);
-    }
-
-    long grantLease(long ttlSeconds) {
-        return control(TIMEOUT).grantLease(ttlSeconds);
-    }
-
-    /** Returns when the history has been removed from the storage. */
-    void compact(long revision) {
-        control(LONG_TIMEOUT).compact(revision);
-    }
-
-    void deleteUnder(String prefix) {
-        Message request = DeleteRangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(prefix))
-                .setRangeEnd(Resource.endOf(prefix))
-                .build();
-        control(TIMEOUT).call("KV/DeleteRange", request);
-    }
-
-    private BlockingClient control(Duration timeout) {
-        return new BlockingClient(channel(Connection.CONTROL), timeout.toSeconds());
+    /** For requests whose duration grows with the store. */
+    BlockingClient withLongTimeout(Connection connection) {
+        return new BlockingClient(channel(connection), LONG_TIMEOUT_SECONDS);
     }
 
     @Override

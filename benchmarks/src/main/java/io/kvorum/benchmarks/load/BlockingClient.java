@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.load;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
@@ -14,6 +15,7 @@ import io.grpc.stub.MetadataUtils;
 import io.kvorum.api.etcdserverpb.AuthenticateRequest;
 import io.kvorum.api.etcdserverpb.AuthenticateResponse;
 import io.kvorum.api.etcdserverpb.CompactionRequest;
+import io.kvorum.api.etcdserverpb.DeleteRangeRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.LeaseGrantResponse;
 import io.kvorum.api.etcdserverpb.RangeRequest;
@@ -23,10 +25,11 @@ import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.api.etcdserverpb.TxnRequest;
 import io.kvorum.api.etcdserverpb.TxnResponse;
 import java.util.Iterator;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * etcd's calls for callers that wait for the response. A failed call throws {@link io.grpc.StatusRuntimeException}. Thread-safe.
+ * etcd's calls for callers that examine the response. A failed call throws {@link io.grpc.StatusRuntimeException}. Thread-safe.
  *
  * @param timeoutSeconds for each call
  */
@@ -36,6 +39,29 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
 
     public RangeResponse range(RangeRequest request) {
         return call("KV/Range", request, RangeResponse.parser());
+    }
+
+    /** Counts the keys under a prefix that ends with a slash. */
+    public long count(String prefix) {
+        return range(keysUnder(prefix).setCountOnly(true).build()).getCount();
+    }
+
+    /** Deletes the keys under a prefix that ends with a slash. */
+    public void deleteUnder(String prefix) {
+        RangeRequest.Builder keys = keysUnder(prefix);
+        call(
+                "KV/DeleteRange",
+                DeleteRangeRequest.newBuilder()
+                        .setKey(keys.getKey())
+                        .setRangeEnd(keys.getRangeEnd())
+                        .build());
+    }
+
+    /** Selects the keys under a prefix that ends with a slash. */
+    public static RangeRequest.Builder keysUnder(String prefix) {
+        return RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(prefix))
+                .setRangeEnd(ByteString.copyFromUtf8(prefix.substring(0, prefix.length() - 1) + '0'));
     }
 
     public TxnResponse txn(TxnRequest request) {
@@ -108,16 +134,25 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
         return ClientCalls.blockingUnaryCall(channel, method, options(), request);
     }
 
+    /** Starts a call and returns at once. */
+    public <T> CompletableFuture<T> start(String method, Message request, Parser<T> response) {
+        return RawCalls.call(channel, RawCalls.method(method, MethodType.UNARY, true), options(), request.toByteArray())
+                .thenApply(bytes -> parse(method, bytes, response));
+    }
+
     private <T> T call(MethodDescriptor<byte[], byte[]> method, Message request, Parser<T> response) {
+        return parse(method.getFullMethodName(), call(method, request.toByteArray()), response);
+    }
+
+    public static <T> T parse(String method, byte[] response, Parser<T> parser) {
         try {
-            return response.parseFrom(call(method, request.toByteArray()));
+            return parser.parseFrom(response);
         } catch (InvalidProtocolBufferException malformed) {
-            throw new IllegalStateException(
-                    "the response to " + method.getFullMethodName() + " is malformed", malformed);
+            throw new IllegalStateException("the response to " + method + " is malformed", malformed);
         }
     }
 
-    private CallOptions options() {
+    public CallOptions options() {
         return CallOptions.DEFAULT.withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
     }
 }

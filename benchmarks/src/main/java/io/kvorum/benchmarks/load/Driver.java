@@ -1,12 +1,11 @@
 package io.kvorum.benchmarks.load;
 
 import io.grpc.CallOptions;
-import io.grpc.ClientCall;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Runs a workload against a server.
@@ -42,11 +41,12 @@ public final class Driver {
 
     private Measurement closedLoop(Workload workload, LongPredicate goesOn, Recording recording)
             throws InterruptedException {
-        Run run = new Run(workload, goesOn, workload.clients(), recording);
-        for (int client = 0; client < workload.clients(); client++) {
-            run.next(client);
-        }
-        return run.result();
+        return ClosedLoop.run(
+                IntStream.range(0, workload.clients())
+                        .mapToObj(client -> client(workload, client))
+                        .toList(),
+                recording,
+                goesOn);
     }
 
     /** Calls at a fixed rate for some time; a call is made late if it must be, and its lateness counts. */
@@ -62,77 +62,43 @@ public final class Driver {
      */
     public Measurement openLoop(Workload workload, double ratePerSecond, LongPredicate goesOn)
             throws InterruptedException {
-        // The loop itself counts as running, so that the run does not end between two calls.
-        Run run = new Run(workload, goesOn, 1, new Recording(serverPids));
-        for (long n = 0; goesOn.test(n); n++) {
-            long due = run.recording.begun() + (long) (n * 1e9 / ratePerSecond);
+        Recording recording = new Recording(serverPids);
+        Semaphore ended = new Semaphore(0);
+        long calls = pace(
+                recording.begun(),
+                ratePerSecond,
+                goesOn,
+                (n, due) -> client(workload, (int) (n % workload.clients())).send(n, outcome -> {
+                    recording.ended(due, outcome == ClosedLoop.Outcome.SUCCEEDED);
+                    ended.release();
+                }));
+        ended.acquire(Math.toIntExact(calls));
+        return recording.end(System.nanoTime());
+    }
+
+    /** Sends the request with a number, which was due at a {@link System#nanoTime}. */
+    interface Paced {
+        void send(long number, long due);
+    }
+
+    /** Sends requests at a fixed rate while the condition holds, and returns their number. */
+    static long pace(long begun, double ratePerSecond, LongPredicate continues, Paced requests) {
+        long sent = 0;
+        while (continues.test(sent)) {
+            long due = begun + (long) (sent * 1e9 / ratePerSecond);
             while (System.nanoTime() < due) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
-            run.running.incrementAndGet();
-            run.call((int) (n % workload.clients()), n, due, false);
+            requests.send(sent++, due);
         }
-        run.finishOne(System.nanoTime());
-        return run.result();
+        return sent;
     }
 
-    /** One run's shared state. */
-    private final class Run {
-        private final Workload workload;
-        private final LongPredicate goesOn;
-        private final AtomicLong issued = new AtomicLong();
-        private final AtomicLong running;
-        private final CountDownLatch ended = new CountDownLatch(1);
-        private final Recording recording;
-        private volatile long lastEnd;
-
-        Run(Workload workload, LongPredicate goesOn, int running, Recording recording) {
-            this.workload = workload;
-            this.goesOn = goesOn;
-            this.recording = recording;
-            this.running = new AtomicLong(running);
-        }
-
-        /** The client's next call, or its end. */
-        void next(int client) {
-            long n = issued.getAndIncrement();
-            long now = System.nanoTime();
-            if (goesOn.test(n)) {
-                call(client, n, now, true);
-            } else {
-                // The condition may have seen a later time, and the run must not appear to end before its deadline.
-                finishOne(System.nanoTime());
-            }
-        }
-
-        void call(int client, long n, long due, boolean loop) {
-            ClientCall<byte[], byte[]> call = connections.of(client).newCall(workload.method(), CallOptions.DEFAULT);
-            RawCalls.send(call, workload.request().apply(n), RawCalls.whenClosed(status -> {
-                long now = System.nanoTime();
-                if (status.isOk()) {
-                    recording.success(due, now);
-                } else {
-                    recording.failure();
-                }
-                if (loop) {
-                    next(client);
-                } else {
-                    finishOne(now);
-                }
-            }));
-        }
-
-        private void finishOne(long now) {
-            if (running.decrementAndGet() == 0) {
-                lastEnd = now;
-                ended.countDown();
-            }
-        }
-
-        /** Waits for the last call. */
-        Measurement result() throws InterruptedException {
-            ended.await();
-            return recording.end(lastEnd);
-        }
+    private ClosedLoop.Client client(Workload workload, int client) {
+        return (n, done) -> RawCalls.send(
+                connections.of(client).newCall(workload.method(), CallOptions.DEFAULT),
+                workload.request().apply(n),
+                RawCalls.whenClosed(status ->
+                        done.accept(status.isOk() ? ClosedLoop.Outcome.SUCCEEDED : ClosedLoop.Outcome.FAILED)));
     }
 }

@@ -1,10 +1,7 @@
 package io.kvorum.benchmarks.load;
 
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.Status;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -42,7 +39,7 @@ public final class LeaseRenewer implements AutoCloseable {
     }
 
     /** Renews every {@value #STREAMS}th lease in turn. */
-    private final class Client extends ClientCall.Listener<byte[]> {
+    private final class Client {
         private final int number;
         private final AtomicLong confirmed = new AtomicLong();
         private volatile boolean closed = true;
@@ -75,19 +72,11 @@ public final class LeaseRenewer implements AutoCloseable {
             ManagedChannel channel = connections.of(member++);
             channel.resetConnectBackoff();
             closed = false;
-            call = channel.newCall(RawCalls.LEASE_KEEP_ALIVE, CallOptions.DEFAULT);
-            call.start(this, new Metadata());
-            call.request(Integer.MAX_VALUE);
-        }
-
-        @Override
-        public void onMessage(byte[] response) {
-            confirmed.incrementAndGet();
-        }
-
-        @Override
-        public void onClose(Status status, Metadata trailers) {
-            closed = true;
+            call = RawCalls.stream(
+                    channel,
+                    RawCalls.LEASE_KEEP_ALIVE,
+                    response -> confirmed.incrementAndGet(),
+                    status -> closed = true);
         }
     }
 }

@@ -4,9 +4,6 @@ import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.LeaseGrantRequest;
 import io.kvorum.api.etcdserverpb.PutRequest;
-import io.kvorum.api.etcdserverpb.RangeRequest;
-import io.kvorum.api.etcdserverpb.RequestOp;
-import io.kvorum.api.etcdserverpb.TxnRequest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,33 +43,20 @@ public record LeasedKeys(int set, long count) {
 
     /** Puts the keys. */
     public void attach(LoadConnections connections) throws InterruptedException {
-        run(connections, new Workload(RawCalls.TXN, this::batch, 16, 1), (count - 1) / Workload.BATCH_KEYS + 1);
+        run(connections, Workload.batches(count, this::put), Workload.batchesFor(count));
     }
 
     public long countExisting(BlockingClient client) {
-        return client.range(RangeRequest.newBuilder()
-                        .setKey(key("/"))
-                        .setRangeEnd(key("0"))
-                        .setCountOnly(true)
-                        .build())
-                .getCount();
+        return client.count(prefix());
     }
 
-    private byte[] batch(long number) {
-        TxnRequest.Builder puts = TxnRequest.newBuilder();
-        long first = number * Workload.BATCH_KEYS;
-        for (long n = first; n < Math.min(count, first + Workload.BATCH_KEYS); n++) {
-            puts.addSuccess(RequestOp.newBuilder()
-                    .setRequestPut(PutRequest.newBuilder()
-                            .setKey(key("/" + HexFormat.of().toHexDigits(Long.reverse(id(n)))))
-                            .setValue(VALUE)
-                            .setLease(id(n))));
-        }
-        return puts.build().toByteArray();
+    private PutRequest.Builder put(long n) {
+        ByteString key = ByteString.copyFromUtf8(prefix() + HexFormat.of().toHexDigits(Long.reverse(id(n))));
+        return PutRequest.newBuilder().setKey(key).setValue(VALUE).setLease(id(n));
     }
 
-    private ByteString key(String suffix) {
-        return ByteString.copyFromUtf8("leased-" + set + suffix);
+    private String prefix() {
+        return "leased-" + set + "/";
     }
 
     private static void run(LoadConnections connections, Workload workload, long calls) throws InterruptedException {

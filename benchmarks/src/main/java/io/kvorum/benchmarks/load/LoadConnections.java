@@ -9,6 +9,7 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -24,7 +25,10 @@ import javax.net.ssl.SSLException;
 
 /** Several connections, all on one event loop: the driver leaves the other core to the server. */
 public final class LoadConnections implements AutoCloseable {
-    private final MultiThreadIoEventLoopGroup loops;
+    public static final Class<? extends SocketChannel> SOCKET =
+            Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
+
+    private final MultiThreadIoEventLoopGroup loops = eventLoops(1);
     private final List<ManagedChannel> channels = new ArrayList<>();
 
     /** Connections to one member. */
@@ -42,12 +46,10 @@ public final class LoadConnections implements AutoCloseable {
 
     /** @param builders the address and the security settings of each connection, by its number */
     public LoadConnections(int count, IntFunction<NettyChannelBuilder> builders) {
-        boolean epoll = Epoll.isAvailable();
-        loops = new MultiThreadIoEventLoopGroup(1, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         for (int i = 0; i < count; i++) {
             channels.add(builders.apply(i)
                     .eventLoopGroup(loops)
-                    .channelType(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
+                    .channelType(SOCKET)
                     .directExecutor()
                     .maxInboundMessageSize(Integer.MAX_VALUE)
                     .flowControlWindow(4 << 20)
@@ -86,6 +88,12 @@ public final class LoadConnections implements AutoCloseable {
         } catch (SSLException impossible) {
             throw new IllegalStateException(impossible);
         }
+    }
+
+    /** Event loops for channels of the type {@link #SOCKET}. */
+    public static MultiThreadIoEventLoopGroup eventLoops(int threads) {
+        return new MultiThreadIoEventLoopGroup(
+                threads, Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
     public int size() {

@@ -1,7 +1,6 @@
 package io.kvorum.benchmarks.load;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.grpc.ClientInterceptor;
 import io.kvorum.api.authpb.Permission;
 import io.kvorum.api.authpb.UserAddOptions;
@@ -18,25 +17,19 @@ public final class LoadUser {
     private static final String ROOT = "root";
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-    private final BlockingClient client;
+    private LoadUser() {}
 
-    private LoadUser(BlockingClient client) {
-        this.client = client;
-    }
-
-    /** Switches users on at a server that has none yet; what it gives makes calls those of the new user. */
+    /** Enables authentication on a server without users. The result makes calls those of the new user. */
     public static ClientInterceptor switchOn(ClientAddress address) {
-        try (LoadConnections connection = new LoadConnections(address, 1)) {
-            return new LoadUser(new BlockingClient(connection.of(0), 30)).switchOn();
-        }
+        return address.call(30, LoadUser::enable);
     }
 
-    private ClientInterceptor switchOn() {
-        add(ROOT);
-        grant(ROOT, ROOT);
-        call("RoleAdd", AuthRoleAddRequest.newBuilder().setName(NAME).build());
-        call(
-                "RoleGrantPermission",
+    private static ClientInterceptor enable(BlockingClient client) {
+        addWithRole(client, ROOT);
+        client.call(
+                "Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(NAME).build());
+        client.call(
+                "Auth/RoleGrantPermission",
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName(NAME)
                         .setPerm(Permission.newBuilder()
@@ -44,32 +37,25 @@ public final class LoadUser {
                                 .setKey(ZERO)
                                 .setRangeEnd(ZERO))
                         .build());
-        add(NAME);
-        grant(NAME, NAME);
-        call("AuthEnable", AuthEnableRequest.getDefaultInstance());
+        addWithRole(client, NAME);
+        client.call("Auth/AuthEnable", AuthEnableRequest.getDefaultInstance());
         return client.logIn(NAME, PASSWORD);
     }
 
-    private void add(String user) {
-        call(
-                "UserAdd",
+    /** The role has the name of the user. */
+    private static void addWithRole(BlockingClient client, String user) {
+        client.call(
+                "Auth/UserAdd",
                 AuthUserAddRequest.newBuilder()
                         .setName(user)
                         .setPassword(PASSWORD)
                         .setOptions(UserAddOptions.getDefaultInstance())
                         .build());
-    }
-
-    private void grant(String user, String role) {
-        call(
-                "UserGrantRole",
+        client.call(
+                "Auth/UserGrantRole",
                 AuthUserGrantRoleRequest.newBuilder()
                         .setUser(user)
-                        .setRole(role)
+                        .setRole(user)
                         .build());
-    }
-
-    private void call(String name, Message request) {
-        client.call("Auth/" + name, request);
     }
 }

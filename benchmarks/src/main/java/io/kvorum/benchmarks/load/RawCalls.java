@@ -1,5 +1,7 @@
 package io.kvorum.benchmarks.load;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -9,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -34,29 +37,63 @@ public final class RawCalls {
 
     private RawCalls() {}
 
+    /** Describes a method such as {@code KV/Put}. Outside the package {@code etcdserverpb}, the name must include its package. */
     public static MethodDescriptor<byte[], byte[]> method(String name, MethodType type, boolean keepAnswer) {
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(type)
-                .setFullMethodName("etcdserverpb." + name)
+                .setFullMethodName(name.contains(".") ? name : "etcdserverpb." + name)
                 .setRequestMarshaller(new RawMarshaller(true))
                 .setResponseMarshaller(new RawMarshaller(keepAnswer))
                 .build();
     }
 
     /** Starts a unary call and returns at once. */
-    public static void send(ClientCall<byte[], byte[]> call, byte[] request, ClientCall.Listener<byte[]> listener) {
+    public static <T> void send(ClientCall<byte[], T> call, byte[] request, ClientCall.Listener<T> listener) {
         call.start(listener, new Metadata());
         call.request(2);
         call.sendMessage(request);
         call.halfClose();
     }
 
+    /** Starts a unary call. The result fails with a {@link io.grpc.StatusRuntimeException}. */
+    public static <T> CompletableFuture<T> call(
+            Channel channel, MethodDescriptor<byte[], T> method, CallOptions options, byte[] request) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        send(channel.newCall(method, options), request, listener(response::complete, status -> {
+            if (!response.isDone()) {
+                response.completeExceptionally(status.asRuntimeException());
+            }
+        }));
+        return response;
+    }
+
+    /** Opens a bidirectional stream whose responses are never held back. */
+    public static ClientCall<byte[], byte[]> stream(
+            Channel channel,
+            MethodDescriptor<byte[], byte[]> method,
+            Consumer<byte[]> onResponse,
+            Consumer<Status> onClose) {
+        ClientCall<byte[], byte[]> call = channel.newCall(method, CallOptions.DEFAULT);
+        call.start(listener(onResponse, onClose), new Metadata());
+        call.request(Integer.MAX_VALUE);
+        return call;
+    }
+
     /** A listener that ignores the response. */
     public static ClientCall.Listener<byte[]> whenClosed(Consumer<Status> action) {
+        return listener(response -> {}, action);
+    }
+
+    private static <T> ClientCall.Listener<T> listener(Consumer<T> onResponse, Consumer<Status> onClose) {
         return new ClientCall.Listener<>() {
             @Override
+            public void onMessage(T response) {
+                onResponse.accept(response);
+            }
+
+            @Override
             public void onClose(Status status, Metadata trailers) {
-                action.accept(status);
+                onClose.accept(status);
             }
         };
     }

@@ -37,6 +37,15 @@ public final class Recording {
         lastSuccess = Math.max(lastSuccess, now);
     }
 
+    /** Records an operation that has just ended. */
+    void ended(long due, boolean succeeded) {
+        if (succeeded) {
+            success(due, System.nanoTime());
+        } else {
+            failure();
+        }
+    }
+
     public void failure() {
         failures(1);
     }

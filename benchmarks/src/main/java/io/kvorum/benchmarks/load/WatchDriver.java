@@ -3,8 +3,6 @@ package io.kvorum.benchmarks.load;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.Metadata;
-import io.kvorum.api.etcdserverpb.PutRequest;
 import io.kvorum.api.etcdserverpb.WatchCreateRequest;
 import io.kvorum.api.etcdserverpb.WatchRequest;
 import java.nio.ByteBuffer;
@@ -40,14 +38,8 @@ public final class WatchDriver {
             throw new IllegalStateException(created.getCount() + " watchers were not created within a minute");
         }
         recording = new Recording(serverPids);
-        long puts = (long) (putsPerSecond * seconds);
-        for (long n = 0; n < puts; n++) {
-            long due = recording.begun() + (long) (n * 1e9 / putsPerSecond);
-            while (System.nanoTime() < due) {
-                LockSupport.parkNanos(due - System.nanoTime());
-            }
-            put(due);
-        }
+        long puts = Driver.pace(
+                recording.begun(), putsPerSecond, n -> n < (long) (putsPerSecond * seconds), (n, due) -> put(due));
         long expected = puts * watchers;
         long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (recording.successes() < expected && System.nanoTime() < giveUp) {
@@ -61,26 +53,8 @@ public final class WatchDriver {
     }
 
     private ClientCall<byte[], byte[]> open(int stream, int watchers, CountDownLatch created) {
-        ClientCall<byte[], byte[]> call = connections.of(stream).newCall(RawCalls.WATCH, CallOptions.DEFAULT);
-        call.start(
-                new ClientCall.Listener<>() {
-                    @Override
-                    public void onMessage(byte[] answer) {
-                        call.request(1);
-                        int mark = find(answer, 0);
-                        if (mark < 0) {
-                            created.countDown();
-                        }
-                        long now = System.nanoTime();
-                        // A server that fell behind sends several revisions in one answer.
-                        for (; mark >= 0; mark = find(answer, mark + Workload.VALUE_BYTES)) {
-                            long due = ByteBuffer.wrap(answer).getLong(mark + Long.BYTES);
-                            recording.success(due, now);
-                        }
-                    }
-                },
-                new Metadata());
-        call.request(64);
+        ClientCall<byte[], byte[]> call = RawCalls.stream(
+                connections.of(stream), RawCalls.WATCH, response -> receive(response, created), status -> {});
         byte[] create = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
                 .build()
@@ -91,17 +65,24 @@ public final class WatchDriver {
         return call;
     }
 
+    private void receive(byte[] response, CountDownLatch created) {
+        int mark = find(response, 0);
+        if (mark < 0) {
+            created.countDown();
+        }
+        long now = System.nanoTime();
+        // A server that fell behind sends several revisions in one response.
+        for (; mark >= 0; mark = find(response, mark + Workload.VALUE_BYTES)) {
+            recording.success(ByteBuffer.wrap(response).getLong(mark + Long.BYTES), now);
+        }
+    }
+
     private void put(long due) {
         byte[] value = new byte[Workload.VALUE_BYTES];
         ByteBuffer.wrap(value).putLong(MARK).putLong(due);
         ClientCall<byte[], byte[]> call =
                 connections.of(connections.size() - 1).newCall(RawCalls.PUT, CallOptions.DEFAULT);
-        byte[] request = PutRequest.newBuilder()
-                .setKey(KEY)
-                .setValue(ByteString.copyFrom(value))
-                .build()
-                .toByteArray();
-        RawCalls.send(call, request, RawCalls.whenClosed(status -> {
+        RawCalls.send(call, Workload.put(KEY, ByteString.copyFrom(value)), RawCalls.whenClosed(status -> {
             if (!status.isOk()) {
                 recording.failure();
             }

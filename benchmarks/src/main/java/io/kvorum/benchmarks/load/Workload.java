@@ -47,7 +47,8 @@ public record Workload(
                         .setTarget(Compare.CompareTarget.MOD)
                         .setResult(Compare.CompareResult.LESS)
                         .setModRevision(Long.MAX_VALUE))
-                .addSuccess(putStep(key, value))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value)))
                 .build()
                 .toByteArray();
     }
@@ -111,21 +112,25 @@ public record Workload(
     /** Stores the keys of {@link #bulkFill} from number {@code from} to before {@code to}, {@link #BATCH_KEYS} in each transaction. */
     public static Workload batchFill(long from, long to) {
         LongFunction<ByteString> values = values();
+        return batches(
+                to - from,
+                n -> PutRequest.newBuilder().setKey(bulkKey(from + n)).setValue(values.apply(from + n)));
+    }
+
+    /** Executes {@code count} puts, {@link #BATCH_KEYS} in each transaction. That takes {@link #batchesFor} requests. */
+    public static Workload batches(long count, LongFunction<PutRequest.Builder> put) {
         LongFunction<byte[]> batch = n -> {
             TxnRequest.Builder puts = TxnRequest.newBuilder();
-            long first = from + n * BATCH_KEYS;
-            for (long key = first; key < Math.min(to, first + BATCH_KEYS); key++) {
-                puts.addSuccess(putStep(bulkKey(key), values.apply(key)));
+            for (long key = n * BATCH_KEYS; key < Math.min(count, (n + 1) * BATCH_KEYS); key++) {
+                puts.addSuccessBuilder().setRequestPut(put.apply(key));
             }
             return puts.build().toByteArray();
         };
         return new Workload(RawCalls.TXN, batch, 16, 1);
     }
 
-    private static RequestOp putStep(ByteString key, ByteString value) {
-        return RequestOp.newBuilder()
-                .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value))
-                .build();
+    public static long batchesFor(long count) {
+        return (count + BATCH_KEYS - 1) / BATCH_KEYS;
     }
 
     /** Stores {@code n}-th of many different keys with large values. */
@@ -144,7 +149,7 @@ public record Workload(
                 8);
     }
 
-    private static byte[] put(ByteString key, ByteString value) {
+    static byte[] put(ByteString key, ByteString value) {
         return PutRequest.newBuilder().setKey(key).setValue(value).build().toByteArray();
     }
 

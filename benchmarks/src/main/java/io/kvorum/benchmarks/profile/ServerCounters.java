@@ -1,15 +1,8 @@
 package io.kvorum.benchmarks.profile;
 
 import io.kvorum.benchmarks.load.ClientAddress;
-import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.usage.ProcessUsage;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +18,7 @@ import java.util.regex.Pattern;
  * @param diskReadBytes what all members have read from a device, and thus not from the page cache; NaN if the system does not say
  */
 public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, double diskReadBytes) {
-    private static final int TIMEOUT_MILLIS = 10_000;
+
     private static final Pattern SAMPLE = Pattern.compile(
             "(?m)^(kvorum_(?:storage|wal|cache)_\\w+\\{(?:method|cache)=\"\\w+\"}) (\\d+(?:\\.\\d+)?(?:[eE][-+]?\\d+)?)$");
 
@@ -34,34 +27,17 @@ public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, dou
     }
 
     public static ServerCounters read(MeasuredServer server) {
-        return read(server.members().stream().map(MeasuredMember::address).toList(), server.pids());
+        return read(server.addresses(), server.pids());
     }
 
     /** Reads the members' {@code /metrics} and their processes' counters. */
     public static ServerCounters read(List<ClientAddress> members, List<Long> pids) {
         return new ServerCounters(
-                mean(members.stream().map(ServerCounters::metricsPage).toList()),
-                pids.stream().mapToDouble(ProcessUsage::cpuSeconds).sum(),
+                mean(members.stream().map(ClientAddress::metrics).toList()),
+                ProcessUsage.cpuSeconds(pids),
                 ProcessUsage.HAS_PROC
                         ? pids.stream().mapToDouble(ProcessUsage::readBytes).sum()
                         : Double.NaN);
-    }
-
-    /** Empty if the member has no such page: a client transport need not serve HTTP. */
-    private static String metricsPage(ClientAddress member) {
-        try {
-            URLConnection connection = URI.create("http://127.0.0.1:" + member.port() + "/metrics")
-                    .toURL()
-                    .openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout(TIMEOUT_MILLIS);
-            connection.setReadTimeout(TIMEOUT_MILLIS);
-            connection.setRequestProperty("Connection", "close");
-            try (InputStream page = connection.getInputStream()) {
-                return new String(page.readAllBytes(), StandardCharsets.UTF_8);
-            }
-        } catch (IOException notServed) {
-            return "";
-        }
     }
 
     /** @param pages in Prometheus's text format, one for each member */

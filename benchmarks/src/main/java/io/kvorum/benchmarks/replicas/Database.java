@@ -1,9 +1,8 @@
 package io.kvorum.benchmarks.replicas;
 
+import io.kvorum.benchmarks.server.ProgramRun;
 import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** A PostgreSQL on this machine, reached through {@code psql}. */
@@ -15,11 +14,12 @@ record Database(String address, String name, String user) {
         return "jdbc:postgresql://" + address + "/" + name + "?user=" + user;
     }
 
-    Load load() throws IOException, InterruptedException {
+    Load load() throws IOException {
         List<Long> values = run("SELECT xact_commit FROM pg_stat_database WHERE datname = current_database()"
                         + " UNION ALL SELECT pid FROM pg_stat_activity WHERE application_name = 'kvorum'"
                         + " OR backend_type IN ('walwriter', 'checkpointer', 'background writer')")
                 .lines()
+                .filter(line -> line.matches("\\d+"))
                 .map(Long::valueOf)
                 .toList();
         double cpuSeconds =
@@ -27,15 +27,8 @@ record Database(String address, String name, String user) {
         return new Load(System.nanoTime(), values.get(0), cpuSeconds);
     }
 
-    String run(String sql) throws IOException, InterruptedException {
-        Process psql = new ProcessBuilder(
-                        "psql", "-XAtqw", "-c", sql, "postgresql://" + user + "@" + address + "/" + name)
-                .redirectError(Redirect.INHERIT)
-                .start();
-        String output = new String(psql.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (psql.waitFor() != 0) {
-            throw new IOException("psql failed on the database " + name + " at " + address);
-        }
-        return output;
+    String run(String sql) throws IOException {
+        return ProgramRun.outputOf(
+                List.of("psql", "-XAtqw", "-c", sql, "postgresql://" + user + "@" + address + "/" + name));
     }
 }

@@ -6,7 +6,6 @@ import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.WatchDriver;
 import io.kvorum.benchmarks.load.Workload;
-import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
@@ -92,10 +91,7 @@ public final class MeasureReplicas {
                 server.members().get(i).stop();
             }
             List<Long> pids = server.pids();
-            List<ClientAddress> addresses = server.members().stream()
-                    .limit(replicas)
-                    .map(MeasuredMember::address)
-                    .toList();
+            List<ClientAddress> addresses = server.addresses().subList(0, replicas);
             Database.Load before = settled(database);
             try (LoadConnections connections = new LoadConnections(addresses, CONNECTIONS)) {
                 for (Row row : ROWS) {

@@ -1,7 +1,9 @@
 package io.kvorum.benchmarks.server;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -25,10 +27,20 @@ public record DiskShares(long storageBytes, long logBytes) {
         return new DiskShares(storage, log);
     }
 
-    private static long bytes(Path... directories) {
-        return Stream.of(directories)
-                .filter(Files::isDirectory)
-                .mapToLong(DiskUsage::bytes)
-                .sum();
+    /** Uses {@code du}, because the length of a log file overstates its content. */
+    static long bytes(Path... directories) {
+        long kibibytes = 0;
+        for (Path directory : Stream.of(directories).filter(Files::isDirectory).toList()) {
+            try {
+                // The exit status is ignored: du reports an error if files are deleted during the scan.
+                String output = ProgramRun.of(List.of("du", "-sk", directory.toString()))
+                        .output();
+                kibibytes += Long.parseLong(
+                        output.substring(output.lastIndexOf('\n') + 1).split("\\s", 2)[0]);
+            } catch (IOException | NumberFormatException unknown) {
+                throw new IllegalStateException("du does not count " + directory, unknown);
+            }
+        }
+        return kibibytes * 1024;
     }
 }

@@ -1,19 +1,31 @@
 package io.kvorum.benchmarks.server;
 
+import io.grpc.StatusRuntimeException;
+import io.kvorum.api.etcdserverpb.StatusResponse;
+import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.ClientAddress;
+import io.kvorum.benchmarks.load.LoadConnections;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** One process of a measured server: a member of a cluster, or the only one. It may be killed and started again. */
 public final class MeasuredMember {
     private static final int LOG_END_CHARACTERS = 10_000;
+
+    /** A start is measured to about this precision. */
+    private static final long LISTEN_POLL_MILLIS = 1;
 
     private final String name;
     private final List<String> command;
@@ -51,6 +63,55 @@ public final class MeasuredMember {
     /** Where clients connect. */
     public ClientAddress address() {
         return address;
+    }
+
+    /** The member's status; empty if it does not respond. */
+    Optional<StatusResponse> status() {
+        try {
+            return Optional.of(address.call(2, BlockingClient::status));
+        } catch (StatusRuntimeException silent) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Repeats a probe until it returns true without failing, and uses almost no CPU time while the member does not listen. Returns false if
+     * the member exits or the time is over first.
+     */
+    public boolean await(Predicate<BlockingClient> probe, long pauseMillis, long secondsMax) {
+        long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax);
+        while (!listens()) {
+            if (!pause(LISTEN_POLL_MILLIS, giveUp)) {
+                return false;
+            }
+        }
+        try (LoadConnections connection = new LoadConnections(address, 1)) {
+            do {
+                try {
+                    if (probe.test(new BlockingClient(connection.of(0), 2))) {
+                        return true;
+                    }
+                } catch (StatusRuntimeException notYet) {
+                    // gRPC's pauses between connection attempts would hide the moment.
+                    connection.of(0).resetConnectBackoff();
+                }
+            } while (pause(pauseMillis, giveUp));
+            return false;
+        }
+    }
+
+    private boolean pause(long millis, long giveUp) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+        return isAlive() && System.nanoTime() < giveUp;
+    }
+
+    private boolean listens() {
+        try {
+            new Socket(InetAddress.getLoopbackAddress(), address.port()).close();
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
     }
 
     public long pid() {

@@ -1,7 +1,10 @@
 package io.kvorum.benchmarks.server;
 
 import com.google.common.base.Preconditions;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.grpc.ClientInterceptor;
+import io.kvorum.api.etcdserverpb.StatusResponse;
 import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
@@ -9,14 +12,15 @@ import io.kvorum.benchmarks.load.LoadUser;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.usage.ProcessUsage;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,8 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A server of this comparison, of one or more members, on loopback ports and directories of its own. */
-public final class MeasuredServer implements AutoCloseable {
+public final class MeasuredServer implements Closeable {
     private static final long ANSWER_SECONDS_MAX = 300;
+    private static final long PROBE_MILLIS = 10;
 
     private final String name;
     private final List<MeasuredMember> members;
@@ -53,6 +58,15 @@ public final class MeasuredServer implements AutoCloseable {
     /** The members, in an order of their own. */
     public List<MeasuredMember> members() {
         return members;
+    }
+
+    public List<ClientAddress> addresses() {
+        return members.stream().map(MeasuredMember::address).toList();
+    }
+
+    /** The first member that is not this one. */
+    public MeasuredMember otherThan(MeasuredMember excluded) {
+        return members.get(members.get(0) == excluded ? 1 : 0);
     }
 
     /** The client addresses of all members except one. */
@@ -95,7 +109,7 @@ public final class MeasuredServer implements AutoCloseable {
 
     private List<ClientAddress> leaderFirst() {
         if (members.size() == 1) {
-            return List.of(members.get(0).address());
+            return addresses();
         }
         MeasuredMember leader = awaitLeader();
         return Stream.concat(Stream.of(leader.address()), addressesExcept(leader).stream())
@@ -116,35 +130,16 @@ public final class MeasuredServer implements AutoCloseable {
     }
 
     private Optional<MeasuredMember> agreedLeader() {
+        Set<Long> named = new HashSet<>();
         MeasuredMember leader = null;
-        long agreed = 0;
         for (MeasuredMember member : members) {
-            Optional<MeasuredState> state = member.isAlive() ? MeasuredState.of(member.address()) : Optional.empty();
-            if (member.isAlive() && state.isEmpty()) {
-                return Optional.empty();
-            }
-            if (state.isPresent()) {
-                long seen = state.get().leader();
-                if (seen == 0 || agreed != 0 && agreed != seen) {
-                    return Optional.empty();
-                }
-                agreed = seen;
-                leader = state.get().leads() ? member : leader;
+            if (member.isAlive()) {
+                StatusResponse status = member.status().orElse(StatusResponse.getDefaultInstance());
+                named.add(status.getLeader());
+                leader = status.getLeader() == status.getHeader().getMemberId() ? member : leader;
             }
         }
-        return Optional.ofNullable(leader);
-    }
-
-    /** Waits until a member has applied what is committed now. */
-    public void awaitCaughtUp(MeasuredMember member) {
-        long target = MeasuredState.of(awaitLeader().address()).orElseThrow().committed();
-        long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(ANSWER_SECONDS_MAX);
-        while (MeasuredState.of(member.address()).map(MeasuredState::applied).orElse(-1L) < target) {
-            if (!member.isAlive() || System.nanoTime() > giveUp) {
-                throw new IllegalStateException(name + ": a member does not catch up; its log:\n" + member.log());
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-        }
+        return named.size() == 1 && !named.contains(0L) ? Optional.ofNullable(leader) : Optional.empty();
     }
 
     /** Contains the members' directories, and is deleted with them. */
@@ -154,7 +149,7 @@ public final class MeasuredServer implements AutoCloseable {
 
     /** What the files of all members take on the disk. */
     public long diskBytes() {
-        return DiskUsage.bytes(directory);
+        return DiskShares.bytes(directory);
     }
 
     /** The bytes that the running members have written to disk; 0 if the system does not report them. */
@@ -189,8 +184,10 @@ public final class MeasuredServer implements AutoCloseable {
     }
 
     private void awaitAnswer(MeasuredMember member, Workload probe) {
-        FirstAnswer answer = new FirstAnswer(member.address(), probe);
-        if (!answer.await(member::isAlive, ANSWER_SECONDS_MAX)) {
+        if (!member.await(
+                client -> client.call(probe.method(), probe.request().apply(0)) != null,
+                PROBE_MILLIS,
+                ANSWER_SECONDS_MAX)) {
             IllegalStateException failure = failure(name + " does not answer", null);
             members.forEach(MeasuredMember::kill);
             throw failure;
@@ -235,11 +232,7 @@ public final class MeasuredServer implements AutoCloseable {
             for (MeasuredMember member : members) {
                 member.stop();
             }
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
         } catch (IOException left) {
             throw new UncheckedIOException("cannot remove " + directory, left);
         } catch (InterruptedException interrupted) {

@@ -22,7 +22,7 @@ public record ProgramRun(int status, String output) {
     public static String outputOf(List<String> command) throws IOException {
         ProgramRun run = of(command);
         if (run.status != 0) {
-            throw new IOException(command.get(0) + " exited with status " + run.status + ": " + run.output);
+            throw new IOException(String.join(" ", command) + " exited with status " + run.status + ": " + run.output);
         }
         return run.output;
     }

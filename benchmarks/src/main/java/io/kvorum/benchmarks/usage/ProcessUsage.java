@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** What a process has used, read from {@code /proc}. Without that, {@link PortableUsage} stands in where it can. */
@@ -32,33 +33,30 @@ public final class ProcessUsage {
                 / TICKS_PER_SECOND;
     }
 
+    /** The same for several processes together. */
+    public static double cpuSeconds(List<Long> pids) {
+        return pids.stream().mapToDouble(ProcessUsage::cpuSeconds).sum();
+    }
+
     /** Resident memory in bytes. */
     public static long residentBytes(long pid) {
-        return HAS_PROC ? bytes(read(pid, "status"), "VmRSS:") : PortableUsage.residentBytes(pid);
+        return HAS_PROC ? 1024 * number(read(pid, "status"), "VmRSS:") : PortableUsage.residentBytes(pid);
     }
 
     /** Bytes that the process has caused to be written to storage so far, also through mapped files. Needs {@link #HAS_PROC}. */
     public static long writtenBytes(long pid) {
-        return ioBytes(pid, "write_bytes:");
+        return number(read(pid, "io"), "write_bytes:");
     }
 
     /** Bytes that the process has read from a device so far, also through mapped files. Needs {@link #HAS_PROC}. */
     public static long readBytes(long pid) {
-        return ioBytes(pid, "read_bytes:");
-    }
-
-    private static long ioBytes(long pid, String name) {
-        return read(pid, "io")
-                .lines()
-                .filter(line -> line.startsWith(name))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                .sum();
+        return number(read(pid, "io"), "read_bytes:");
     }
 
     /** Resident memory by what is behind it; the kernel walks all pages for it. */
     static ResidentMemory memory(long pid) {
         String pages = read(pid, "smaps_rollup");
-        return new ResidentMemory(bytes(pages, "Rss:"), bytes(pages, "Anonymous:"));
+        return new ResidentMemory(1024 * number(pages, "Rss:"), 1024 * number(pages, "Anonymous:"));
     }
 
     /** How many files, connections among them, a process may have open. */
@@ -74,11 +72,11 @@ public final class ProcessUsage {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** The line that begins so, of a file that counts in kB. */
-    private static long bytes(String file, String name) {
+    /** The number in the line that begins with the name. */
+    private static long number(String file, String name) {
         return file.lines()
                 .filter(line -> line.startsWith(name))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst()
                 .orElse(0);
     }

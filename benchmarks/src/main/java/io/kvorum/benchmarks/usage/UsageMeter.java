@@ -13,14 +13,14 @@ public final class UsageMeter {
 
     public UsageMeter(List<Long> pids) {
         this.pids = List.copyOf(pids);
-        this.cpuBefore = cpuSeconds();
+        this.cpuBefore = ProcessUsage.cpuSeconds(pids);
         this.ownBefore = ProcessUsage.cpuSeconds(SELF);
         this.machineBefore = MachineTime.now();
     }
 
     public Usage soFar() {
         MachineTime machine = MachineTime.now();
-        double cpu = cpuSeconds() - cpuBefore;
+        double cpu = ProcessUsage.cpuSeconds(pids) - cpuBefore;
         double own = ProcessUsage.cpuSeconds(SELF) - ownBefore;
         double known = (cpu + own) / Math.max(machine.secondsSince(machineBefore), 1e-9);
         return new Usage(
@@ -28,9 +28,5 @@ public final class UsageMeter {
                 pids.stream().mapToLong(ProcessUsage::residentBytes).sum(),
                 machine.stolenShareSince(machineBefore),
                 Math.max(0, machine.usedShareSince(machineBefore) - known));
-    }
-
-    private double cpuSeconds() {
-        return pids.stream().mapToDouble(ProcessUsage::cpuSeconds).sum();
     }
 }

@@ -1,13 +1,19 @@
 package io.kvorum.benchmarks.compare;
 
 import static io.kvorum.benchmarks.result.Comparison.median;
+import static io.kvorum.benchmarks.result.Table.number;
 
 import com.google.common.base.Preconditions;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
 import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Table;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import java.io.PrintWriter;
@@ -15,14 +21,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What the clients of a cluster notice while a member that was away for long catches up by a snapshot. */
 public final class CatchUpRun {
-    static final int VALUE_BYTES = 4096;
+
     private static final int PUTS_PER_SECOND = 200;
     private static final long POLL_MILLIS = 200;
     private static final long CATCH_UP_SECONDS_MAX = 600;
@@ -53,19 +58,26 @@ public final class CatchUpRun {
      * @param snapshotsSent by the leader meanwhile, as its metrics tell; 0 means that the log was enough
      */
     public record Result(Measurement fill, Measurement before, Measurement during, long snapshotsSent) {
-        /** How many times as long the puts took. */
-        double ratio() {
+
+        Trial.Result summary() {
+            return new Trial.Result(
+                    "catch-up",
+                    Map.of(
+                            Figure.TAKEN,
+                            during.seconds(),
+                            Figure.P99,
+                            during.milliseconds(99),
+                            Figure.P99_GROWN,
+                            p99Growth()));
+        }
+
+        private double p99Growth() {
             return during.milliseconds(99) / before.milliseconds(99);
         }
 
         public long failures() {
             return fill.failures() + before.failures() + during.failures();
         }
-    }
-
-    /** @param storeMebibytes values stored while the member is away */
-    CatchUpRun(int storeMebibytes, double secondsBefore, PrintWriter progress) {
-        this(storeMebibytes, Workload.largeFill(VALUE_BYTES), VALUE_BYTES, secondsBefore, progress);
     }
 
     /** @param fillPuts stores one value of {@code valueBytes} per request */
@@ -105,13 +117,7 @@ public final class CatchUpRun {
             Preconditions.checkState(
                     caughtUp.join(), "a member of %s exited, or did not catch up in time", server.name());
             Result result = new Result(fill, before, during, snapshotsSent(leader) - sentBefore);
-            progress.printf(
-                    "%s caught up in %.1f s with %d snapshots: p99 %.2f ms before, %.2f ms during%n",
-                    server.name(),
-                    during.seconds(),
-                    result.snapshotsSent(),
-                    before.milliseconds(99),
-                    during.milliseconds(99));
+
             results.computeIfAbsent(server.name(), name -> new ArrayList<>()).add(result);
             restedAt.put(server.name(), System.nanoTime() + TimeUnit.SECONDS.toNanos(REST_SECONDS));
             return result;
@@ -129,32 +135,34 @@ public final class CatchUpRun {
 
     /** A table in Markdown: one line per server, medians over its rounds. */
     String table() {
-        StringBuilder text = new StringBuilder(
-                "| server | rounds | stored MiB | filled in s | caught up in s | snapshots | puts/s | p99 before ms |"
-                        + " p99 during ms | during / before | p99.9 before | p99.9 during | failures | stolen, others"
-                        + " before; during |\n"
-                        + "|---|---|---|---|---|---|---|---|---|---|---|---|---|---|\n");
-        results.forEach((server, rounds) -> text.append(String.format(
-                Locale.ROOT,
-                "| %s | %d | %,d | %.0f | %.1f | %d | %d | %.2f | %.2f | %.2f | %.2f | %.2f | %d |"
-                        + " %.0f, %.0f %%; %.0f, %.0f %% |%n",
+        String headings =
+                "server|rounds|stored MiB|filled in s|caught up in s|snapshots|puts/s|p99 before ms|p99 during ms|during / before|p99.9 before|p99.9 during|failures|stolen, others before; during";
+        Table table = Table.of("", Splitter.on('|').splitToList(headings));
+        results.forEach((server, rounds) -> table.add(
                 server,
                 rounds.size(),
-                storeMebibytes,
-                rounds.get(0).fill().seconds(),
-                median(rounds, result -> result.during().seconds()),
+                number(storeMebibytes, 0),
+                number(rounds.get(0).fill().seconds(), 0),
+                number(median(rounds, result -> result.during().seconds()), 1),
                 rounds.stream().mapToLong(Result::snapshotsSent).sum(),
                 PUTS_PER_SECOND,
-                median(rounds, result -> result.before().milliseconds(99)),
-                median(rounds, result -> result.during().milliseconds(99)),
-                median(rounds, Result::ratio),
-                median(rounds, result -> result.before().milliseconds(99.9)),
-                median(rounds, result -> result.during().milliseconds(99.9)),
+                latencies(rounds, 99),
+                number(median(rounds, Result::p99Growth), 2),
+                latencies(rounds, 99.9),
                 rounds.stream().mapToLong(Result::failures).sum(),
-                median(rounds, result -> result.before().stolenPercent()),
-                median(rounds, result -> result.before().othersPercent()),
-                median(rounds, result -> result.during().stolenPercent()),
-                median(rounds, result -> result.during().othersPercent()))));
-        return text.toString();
+                noise(Lists.transform(rounds, Result::before)) + "; "
+                        + noise(Lists.transform(rounds, Result::during))));
+        return table.markdown();
+    }
+
+    private static List<String> latencies(List<Result> rounds, double percentile) {
+        return List.of(
+                number(median(rounds, result -> result.before().milliseconds(percentile)), 2),
+                number(median(rounds, result -> result.during().milliseconds(percentile)), 2));
+    }
+
+    private static String noise(List<Measurement> rounds) {
+        return number(median(rounds, Measurement::stolenPercent), 0) + ", "
+                + number(median(rounds, Measurement::othersPercent), 0) + " %";
     }
 }

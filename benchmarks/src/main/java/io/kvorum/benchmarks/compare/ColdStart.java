@@ -14,32 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A server from its command on: until it answers, when nobody calls, and under its first load. */
-final class ColdStart implements Trial {
+/**
+ * A server from its command on: until it answers, when nobody calls, and under its first load.
+ *
+ * @param keys that the first puts are spread over
+ * @param firstPuts how many there are
+ * @param idleSeconds how long nobody calls before them
+ */
+record ColdStart(String name, long keys, long firstPuts, long idleSeconds) implements Trial {
     /** The one whose load begins with the first answer. */
     static final String AT_ONCE = "first-puts";
-
-    private final String name;
-    private final long keys;
-    private final long firstPuts;
-    private final long idleSeconds;
-
-    /**
-     * @param keys that the first puts are spread over
-     * @param firstPuts how many there are
-     * @param idleSeconds how long nobody calls before them
-     */
-    ColdStart(String name, long keys, long firstPuts, long idleSeconds) {
-        this.name = name;
-        this.keys = keys;
-        this.firstPuts = firstPuts;
-        this.idleSeconds = idleSeconds;
-    }
-
-    @Override
-    public String name() {
-        return name;
-    }
 
     /** The first start of all reads the programs from the disk. */
     @Override

@@ -1,9 +1,12 @@
 package io.kvorum.benchmarks.compare;
 
+import com.google.common.collect.Iterables;
+import com.google.common.io.Closer;
 import io.kvorum.benchmarks.load.EmptyServer;
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.BaselineReport;
 import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Rounds;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -38,6 +41,7 @@ final class Compare implements Callable<Integer> {
     private static final List<String> USUAL = List.of(
             "put1", "put1000", "get1000", "serializable1000", "range10000", "watch1000", "watch10000", "keepalive");
     private static final List<String> USUAL_FOR_CLUSTERS = List.of("put1", "put300");
+    private static final int CATCH_UP_VALUE_BYTES = 4096;
 
     @Option(
             names = "--server",
@@ -49,6 +53,9 @@ final class Compare implements Callable<Integer> {
 
     @Option(names = "--baseline", description = "Reports how much better or worse each server is than the first.")
     private boolean baseline;
+
+    @Option(names = "--goals", description = "Also compares the first server's results with Kvorum's own targets.")
+    private boolean goals;
 
     @Option(names = "--members", description = "Members of each server (default: ${DEFAULT-VALUE}).")
     private int members = 1;
@@ -236,11 +243,6 @@ final class Compare implements Callable<Integer> {
         }
     }
 
-    /** What is done with servers that run at the same time. */
-    private interface SideBySide {
-        void with(List<MeasuredServer> running) throws InterruptedException, IOException;
-    }
-
     @Spec
     private CommandSpec specification;
 
@@ -257,54 +259,118 @@ final class Compare implements Callable<Integer> {
                         server.getKey(), members, List.of(server.getValue().split(" +")), directory))
                 .toList();
         validate();
-        if (failoverRounds > 0 || catchUpMebibytes > 0 || slowSyncMilliseconds > 0) {
-            sideBySide(commands, running -> {
-                failover(running);
-                catchUp(running);
-                slowMember(running);
-            });
-            return 0;
+        try (Closer running = Closer.create()) {
+            if (failoverRounds > 0 || catchUpMebibytes > 0 || slowSyncMilliseconds > 0) {
+                measureFaults(start(commands, running));
+            } else if (!settled.isEmpty()) {
+                Comparison comparison = new SettledClusters(
+                                new EtcdBenchmark(etcdBenchmark, keys, scale), settledWorkloads, progress)
+                        .run(commands, settled, rounds);
+                print(new BaselineReport(comparison).table(), Goal.ofSettledClusters(), comparison);
+            } else if (!tenfold.isEmpty()) {
+                new Tenfold(tenfold, scale, progress).run(start(commands, running), System.out);
+            } else if (ratePlot != null) {
+                warmDriver(warmup);
+                Files.writeString(ratePlot, RatePlot.svg(commands, keys, seconds));
+            } else {
+                measureWorkloads(commands);
+            }
         }
-        if (!settled.isEmpty()) {
-            Comparison comparison = new SettledClusters(
-                            new EtcdBenchmark(etcdBenchmark, keys), settledWorkloads, scale, progress)
-                    .run(commands, settled, rounds);
-            System.out.print(
-                    new BaselineReport(comparison).table() + new Verdict(Goal.ofSettledClusters()).of(comparison));
-            return 0;
-        }
-        if (!tenfold.isEmpty()) {
-            sideBySide(commands, running -> new Tenfold(tenfold, scale, progress).run(running, System.out));
-            return 0;
-        }
-        if (ratePlot != null) {
-            TrialRounds.warmDriver(emptyCall(), warmup);
-            Files.writeString(ratePlot, RatePlot.svg(commands, keys, seconds));
-            return 0;
-        }
+        return 0;
+    }
+
+    private void measureWorkloads(List<ServerCommand> commands) throws InterruptedException, IOException {
         List<String> names = workloads != null ? workloads : members == 1 ? USUAL : USUAL_FOR_CLUSTERS;
-        requireKnown(names);
+        requireKnown("workload", names, new WorkloadNames());
         List<Trial> trials = chosen(names, trials(), Trial::name);
-        trials.stream().filter(trial -> trial.membersMin() > members).forEach(trial -> {
-            throw new ParameterException(
-                    specification.commandLine(), trial.name() + " needs --members=" + trial.membersMin());
-        });
-        Verdict verdict = new Verdict(Goal.of(members, Runtime.version().feature()));
+        trials.forEach(trial ->
+                require(trial.membersMin() <= members, trial.name() + " needs --members=" + trial.membersMin()));
+        List<Goal> targets = Goal.of(members, Runtime.version().feature());
         List<SteadyWorkload> all = SteadyWorkload.all(keys, bulkKeys, leaderOnly);
         List<SteadyWorkload> steady = chosen(names, all, SteadyWorkload::name);
         if (!steady.isEmpty() || growth) {
-            steadyRounds(commands, steady, all, verdict);
+            List<ServerCommand> measured = new ArrayList<>(commands);
+            if (!withoutEmptyCall && members == 1) {
+                measured.add(emptyCall());
+            }
+            try (Closer running = Closer.create()) {
+                SteadyRounds turns =
+                        new SteadyRounds(steady, new Rounds<>(start(measured, running), progress), rounds, seconds);
+                Comparison comparison = turns.run(warmup);
+                if (growth) {
+                    List<SteadyWorkload> growing =
+                            chosen(List.of(SteadyWorkload.MANY_PUTS, SteadyWorkload.BULK), all, SteadyWorkload::name);
+                    turns.grow(growing.get(0), growing.get(1));
+                }
+                String table = baseline ? new BaselineReport(comparison).table() : comparison.table();
+                print(table + comparison.kept(SteadyWorkload.MANY_PUTS, SteadyRounds.GROWN), targets, comparison);
+            }
         }
         if (!trials.isEmpty()) {
-            TrialRounds.warmDriver(emptyCall(), etcdBenchmark == null ? warmup : 0);
-            Comparison comparison = new TrialRounds(trials, commands, progress).run(rounds);
-            System.out.print(
-                    baseline ? new BaselineReport(comparison).table() : comparison.figures() + verdict.of(comparison));
+            warmDriver(etcdBenchmark == null ? warmup : 0);
+            Comparison comparison = Rounds.ofTrials(trials, commands, rounds, progress);
+            print(baseline ? new BaselineReport(comparison).table() : comparison.figures(), targets, comparison);
             if (plots != null) {
                 Files.writeString(plots, new Plots(comparison).svg());
             }
         }
-        return 0;
+    }
+
+    private void measureFaults(List<MeasuredServer> running) throws InterruptedException, IOException {
+        Rounds<MeasuredServer> turns = new Rounds<>(running, progress);
+        if (failoverRounds > 0) {
+            for (MeasuredServer server : running) {
+                server.drive(Workload.puts(6, 3, 1_000), Long.MAX_VALUE, warmup);
+            }
+            Failover failover = new Failover(electionTimeoutMilliseconds, freeze, failoverPlot != null);
+            turns.run(
+                    failoverRounds,
+                    List.of((server, round) -> List.of(failover.round(server).summary())));
+            System.out.print(failover.table());
+            if (failoverPlot != null) {
+                Files.writeString(failoverPlot, failover.svg());
+            }
+        }
+        if (catchUpMebibytes > 0) {
+            CatchUpRun catchUp = new CatchUpRun(
+                    catchUpMebibytes,
+                    Workload.largeFill(CATCH_UP_VALUE_BYTES),
+                    CATCH_UP_VALUE_BYTES,
+                    seconds,
+                    progress);
+            turns.run(
+                    rounds,
+                    List.of((server, round) -> List.of(catchUp.run(server).summary())));
+            System.out.print(catchUp.table());
+        }
+        if (slowSyncMilliseconds > 0) {
+            System.out.print(new SlowMember(Duration.ofMillis(slowSyncMilliseconds), warmup, seconds).table(running));
+        }
+    }
+
+    private void print(String table, List<Goal> targets, Comparison comparison) {
+        System.out.print(table + (goals ? new Verdict(targets).of(comparison) : ""));
+    }
+
+    private List<MeasuredServer> start(List<ServerCommand> commands, Closer closer) {
+        List<MeasuredServer> running = commands.stream()
+                .map(command -> closer.register(command.start()))
+                .toList();
+        running.stream().filter(server -> withUsers.contains(server.name())).forEach(MeasuredServer::switchUsersOn);
+        return running;
+    }
+
+    /** Warms up this program on a server that is not measured. */
+    private void warmDriver(double duration) throws InterruptedException {
+        try (MeasuredServer server = emptyCall().start()) {
+            server.drive(Workload.puts(1000, 100, 1_000), Long.MAX_VALUE, duration);
+        }
+    }
+
+    private void requireKnown(String kind, List<String> names, Iterable<String> known) {
+        names.forEach(name -> require(
+                Iterables.contains(known, name),
+                "no " + kind + " '" + name + "'; there are " + String.join(", ", known)));
     }
 
     private void validate() {
@@ -316,11 +382,7 @@ final class Compare implements Callable<Integer> {
         require(leases > 0 && expirySeconds > 0, "--leases and --expiry-seconds must be positive");
         require(scale > 0, "--scale must be positive");
         require(settled.isEmpty() || etcdBenchmark != null, "--settled needs --etcd-benchmark");
-        for (String name : tenfold) {
-            require(
-                    Tenfold.Names.accepted().contains(name),
-                    "no operation '" + name + "'; there are " + String.join(", ", Tenfold.Names.accepted()));
-        }
+        requireKnown("operation", tenfold, new Tenfold.Names());
         boolean firstMinutes = List.of(FirstMinutes.NAME).equals(workloads);
         String needed = "--workloads=" + FirstMinutes.NAME;
         requireFor("--scenarios", firstMinutes, needed);
@@ -349,10 +411,11 @@ final class Compare implements Callable<Integer> {
     }
 
     private List<Trial> trials() {
-        LoadGenerator generator =
-                etcdBenchmark == null ? new LoadGenerator.BuiltIn(keys) : new EtcdBenchmark(etcdBenchmark, keys);
+        LoadGenerator generator = etcdBenchmark == null
+                ? new LoadGenerator.BuiltIn(keys, scale)
+                : new EtcdBenchmark(etcdBenchmark, keys, scale);
         return List.of(
-                new FirstMinutes(generator, scenarios, scale),
+                new FirstMinutes(generator, scenarios),
                 new GrowingStore(storeKeys, seconds),
                 new ColdStart("cold", keys, 60_000, 4),
                 new ColdStart(ColdStart.AT_ONCE, keys, 60_000, 0),
@@ -376,104 +439,7 @@ final class Compare implements Callable<Integer> {
                 .toList();
     }
 
-    private void requireKnown(List<String> names) {
-        List<String> known = new ArrayList<>();
-        new WorkloadNames().forEach(known::add);
-        for (String name : names) {
-            if (!known.contains(name)) {
-                throw new ParameterException(
-                        specification.commandLine(),
-                        "no workload '" + name + "'; there are " + String.join(", ", known));
-            }
-        }
-    }
-
-    private void sideBySide(List<ServerCommand> commands, SideBySide measured)
-            throws InterruptedException, IOException {
-        List<MeasuredServer> running = new ArrayList<>();
-        try {
-            for (ServerCommand command : commands) {
-                MeasuredServer server = command.start();
-                running.add(server);
-                if (withUsers.contains(server.name())) {
-                    server.switchUsersOn();
-                }
-            }
-            measured.with(running);
-        } finally {
-            running.forEach(MeasuredServer::close);
-        }
-    }
-
     private ServerCommand emptyCall() {
         return new ServerCommand(SteadyRounds.EMPTY_CALL, 1, EmptyServer.command(), directory);
-    }
-
-    private void failover(List<MeasuredServer> running) throws InterruptedException, IOException {
-        if (failoverRounds == 0) {
-            return;
-        }
-        for (MeasuredServer server : running) {
-            server.drive(Workload.puts(6, 3, 1_000), Long.MAX_VALUE, warmup);
-        }
-        Failover failover = new Failover(electionTimeoutMilliseconds, freeze, failoverPlot != null);
-        for (int round = 1; round <= failoverRounds; round++) {
-            for (MeasuredServer server : running) {
-                Failover.Round result = failover.round(server);
-                progress.printf(
-                        "%s round %d: written after %.0f ms, %.0f %% stolen%n",
-                        server.name(), round, result.milliseconds(), result.stolenPercent());
-            }
-        }
-        System.out.print(failover.table());
-        if (failoverPlot != null) {
-            Files.writeString(failoverPlot, failover.svg());
-        }
-    }
-
-    private void catchUp(List<MeasuredServer> running) throws InterruptedException {
-        if (catchUpMebibytes == 0) {
-            return;
-        }
-        CatchUpRun catchUp = new CatchUpRun(catchUpMebibytes, seconds, progress);
-        for (int round = 1; round <= rounds; round++) {
-            for (MeasuredServer server : running) {
-                catchUp.run(server);
-            }
-        }
-        System.out.print(catchUp.table());
-    }
-
-    private void slowMember(List<MeasuredServer> running) throws InterruptedException {
-        if (slowSyncMilliseconds == 0) {
-            return;
-        }
-        SlowMember slowMember = new SlowMember(Duration.ofMillis(slowSyncMilliseconds), warmup, seconds);
-        for (MeasuredServer server : running) {
-            slowMember.run(server);
-        }
-        System.out.print(slowMember.table());
-    }
-
-    private void steadyRounds(
-            List<ServerCommand> commands, List<SteadyWorkload> chosen, List<SteadyWorkload> all, Verdict verdict)
-            throws InterruptedException, IOException {
-        List<ServerCommand> measured = new ArrayList<>(commands);
-        if (!withoutEmptyCall && members == 1) {
-            measured.add(emptyCall());
-        }
-        sideBySide(measured, running -> {
-            SteadyRounds steady = new SteadyRounds(chosen, running, seconds, progress);
-            steady.prepare(warmup);
-            Comparison comparison = steady.run(rounds);
-            if (growth) {
-                List<SteadyWorkload> growing =
-                        chosen(List.of(SteadyWorkload.MANY_PUTS, SteadyWorkload.BULK), all, SteadyWorkload::name);
-                steady.grow(growing.get(0), growing.get(1), rounds);
-            }
-            System.out.print((baseline ? new BaselineReport(comparison).table() : comparison.table())
-                    + comparison.kept(SteadyWorkload.MANY_PUTS, SteadyRounds.GROWN)
-                    + verdict.of(comparison));
-        });
     }
 }

@@ -19,81 +19,58 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
 /** Runs etcd's {@code benchmark} program, whose clients use grpc-go and call all members in turn. Puts are spread over {@code keys} keys. */
-record EtcdBenchmark(String program, long keys) implements LoadGenerator {
-    private static final String VALUE_SIZE = "--val-size=" + Workload.VALUE_BYTES;
+record EtcdBenchmark(String program, long keys, double scale) implements LoadGenerator {
+    private static final String VALUE_SIZE = " --val-size=" + Workload.VALUE_BYTES;
 
     @Override
-    public Map<Figure, Double> puts(MeasuredServer server, long count, int clients, int connections) {
-        return run(
-                server,
-                count,
-                "put",
-                "--total=" + count,
-                "--clients=" + clients,
-                "--conns=" + connections,
-                "--key-size=8",
-                "--key-space-size=" + keys,
-                VALUE_SIZE);
+    public Load puts(long count, int clients) {
+        return calls(putCommand(), count, clients);
     }
 
     /** From enough clients that a slow put does not delay the next ones. */
-    Map<Figure, Double> pacedPuts(MeasuredServer server, long count, int perSecond) {
-        return run(
-                server,
-                count,
-                "put",
-                "--total=" + count,
-                "--rate=" + perSecond,
-                "--clients=30",
-                "--conns=3",
-                "--key-size=8",
-                "--key-space-size=" + keys,
-                VALUE_SIZE);
+    Load pacedPuts(long count, int perSecond) {
+        return calls(putCommand() + " --rate=" + perSecond, count, 30);
     }
 
-    /** Linearizable reads of one key at the given members. */
-    Map<Figure, Double> reads(
-            MeasuredServer server, List<MeasuredMember> at, long count, int clients, int connections) {
-        return run(
-                server,
-                at,
-                count,
-                "range",
-                "key",
-                "--total=" + count,
-                "--clients=" + clients,
-                "--conns=" + connections);
+    private String putCommand() {
+        return "put --key-size=8 --key-space-size=" + keys + VALUE_SIZE;
+    }
+
+    /** Linearizable reads of one key from 300 clients. */
+    Load reads(long count) {
+        return calls("range key", count, 300);
+    }
+
+    /** The same from one client of one member. */
+    Load readsAt(MeasuredMember member, long count) {
+        return server -> run(server, List.of(member.address()), scaled(count), "range key" + totals(count, 1));
     }
 
     @Override
-    public Map<Figure, Double> keepAlives(MeasuredServer server, long count) {
-        return run(server, count, "lease-keepalive", "--total=" + count, "--clients=100", "--conns=10");
+    public Load keepAlives(long count) {
+        return calls("lease-keepalive", count, 100);
     }
 
     @Override
-    public Map<Figure, Double> watches(MeasuredServer server, long puts) {
-        return run(
-                server,
-                puts * WATCHERS,
-                "watch-latency",
-                "--put-total=" + puts,
-                "--put-rate=" + WATCHED_PUTS_PER_SECOND,
-                "--streams=" + WATCH_STREAMS,
-                "--watchers-per-stream=" + WATCHERS / WATCH_STREAMS,
-                "--clients=" + WATCH_STREAMS,
-                "--conns=" + WATCH_STREAMS,
-                VALUE_SIZE);
+    public Load watches(long puts) {
+        String arguments =
+                "watch-latency --put-total=%s --put-rate=%s --watchers-per-stream=%s --streams=%s --clients=%4$s --conns=%4$s"
+                        .formatted(scaled(puts), WATCHED_PUTS_PER_SECOND, WATCHERS / WATCH_STREAMS, WATCH_STREAMS);
+        return server -> run(server, server.addresses(), scaled(puts) * WATCHERS, arguments + VALUE_SIZE);
     }
 
-    private Map<Figure, Double> run(MeasuredServer server, long operations, String... arguments) {
-        return run(server, server.members(), operations, arguments);
+    private Load calls(String command, long count, int clients) {
+        return server -> run(server, server.addresses(), scaled(count), command + totals(count, clients));
     }
 
-    private Map<Figure, Double> run(
-            MeasuredServer server, List<MeasuredMember> at, long operations, String... arguments) {
+    private String totals(long count, int clients) {
+        return " --total=" + scaled(count) + " --clients=" + clients + " --conns=" + Math.max(1, clients / 10);
+    }
+
+    private Map<Figure, Double> run(MeasuredServer server, List<ClientAddress> at, long operations, String arguments) {
         List<String> command = new ArrayList<>(List.of(program, "--precise"));
-        command.addAll(connectionFlags(at.stream().map(MeasuredMember::address).toList()));
-        command.addAll(List.of(arguments));
+        command.addAll(connectionFlags(at));
+        command.addAll(List.of(arguments.split(" ")));
         try {
             UsageMeter meter = new UsageMeter(server.pids());
             String output = ProgramRun.outputOf(command);

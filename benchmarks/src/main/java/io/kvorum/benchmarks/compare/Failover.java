@@ -1,11 +1,17 @@
 package io.kvorum.benchmarks.compare;
 
+import static io.kvorum.benchmarks.result.Table.number;
+
+import com.google.common.base.Splitter;
 import io.kvorum.benchmarks.load.PutTimeline;
 import io.kvorum.benchmarks.load.PutTimeline.Put;
 import io.kvorum.benchmarks.plot.LineCharts;
 import io.kvorum.benchmarks.plot.LineCharts.Chart;
 import io.kvorum.benchmarks.plot.LineCharts.Point;
 import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Table;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ProgramRun;
@@ -15,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +47,10 @@ final class Failover {
      * @param puts completes later than the round if puts hang until their timeout
      */
     record Round(double milliseconds, double stolenPercent, CompletableFuture<List<Put>> puts) {
+        Trial.Result summary() {
+            return new Trial.Result("failover", Map.of(Figure.LONGEST_GAP, milliseconds, Figure.STOLEN, stolenPercent));
+        }
+
         long failedPuts() {
             return puts.join().stream().filter(put -> !put.succeeded()).count();
         }
@@ -111,31 +120,29 @@ final class Failover {
 
     /** A table in Markdown: one line per server. */
     String table() {
-        StringBuilder text = new StringBuilder(
-                "| server | " + (freeze ? "freezes" : "kills") + " of the leader | median ms | p90 ms | longest ms |"
-                        + " median in election timeouts | stolen | slowest put, median ms | failed puts |\n"
-                        + "|---".repeat(9) + "|\n");
+        String headings = "server|" + (freeze ? "freezes" : "kills")
+                + " of the leader|median ms|p90 ms|longest ms|median in election timeouts|stolen|slowest put, median ms|failed puts";
+        Table table = Table.of("", Splitter.on('|').splitToList(headings));
         results.forEach((server, rounds) -> {
             double[] sorted =
                     rounds.stream().mapToDouble(Round::milliseconds).sorted().toArray();
             double median = Comparison.median(rounds, Round::milliseconds);
-            text.append(String.format(
-                    Locale.ROOT,
-                    "| %s | %d | %,.0f | %,.0f | %,.0f | %.2f | %.0f %% | %,.0f | %,d of %,d |%n",
+            long failed = rounds.stream().mapToLong(Round::failedPuts).sum();
+            long puts = rounds.stream()
+                    .mapToLong(round -> round.puts().join().size())
+                    .sum();
+            table.add(
                     server,
                     rounds.size(),
-                    median,
-                    sorted[(int) Math.ceil(sorted.length * 0.9) - 1],
-                    sorted[sorted.length - 1],
-                    median / electionTimeoutMilliseconds,
-                    Comparison.median(rounds, Round::stolenPercent),
-                    Comparison.median(rounds, Round::slowestPut),
-                    rounds.stream().mapToLong(Round::failedPuts).sum(),
-                    rounds.stream()
-                            .mapToLong(round -> round.puts().join().size())
-                            .sum()));
+                    number(median, 0),
+                    number(sorted[(int) Math.ceil(sorted.length * 0.9) - 1], 0),
+                    number(sorted[sorted.length - 1], 0),
+                    number(median / electionTimeoutMilliseconds, 2),
+                    number(Comparison.median(rounds, Round::stolenPercent), 0) + " %",
+                    number(Comparison.median(rounds, Round::slowestPut), 0),
+                    number(failed, 0) + " of " + number(puts, 0));
         });
-        return text.toString();
+        return table.markdown();
     }
 
     /** Plots each server's median round, by the time at which the puts were sent. */

@@ -1,11 +1,14 @@
 package io.kvorum.benchmarks.compare;
 
+import io.kvorum.benchmarks.compare.LoadGenerator.Load;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,10 +17,8 @@ import java.util.Map;
 /**
  * The workloads that a user tries first. Each starts a new server of one or three members, which gets a fixed number of requests before
  * the measurement, and no idle time.
- *
- * @param scale multiplies all numbers of requests
  */
-record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios, double scale) implements Trial {
+record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios) implements Trial {
     static final String NAME = "first-minutes";
 
     private static final List<Figure> REPORTED =
@@ -48,20 +49,19 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios, double sc
         }
     }
 
-    private interface Load {
-        Map<Figure, Double> on(MeasuredServer server) throws InterruptedException;
-    }
-
     /** The last load is the measured one. */
     private List<Load> loads(Scenario scenario) {
+        Load manyPuts = generator.puts(200_000, 1000);
+        Load clusterPuts = generator.puts(100_000, 300);
+        Load watches = generator.watches(1_000);
         return switch (scenario) {
-            case FIRST_PUTS -> List.of(puts(60_000, 1000));
-            case SECOND_PUTS -> List.of(puts(200_000, 1000), puts(200_000, 1000));
-            case ONE_CLIENT -> List.of(puts(20_000, 50), puts(10_000, 1));
-            case KEEP_ALIVES -> List.of(keepAlives(30_000), keepAlives(60_000));
-            case WATCHES -> List.of(puts(60_000, 1000), watches(1_000), watches(1_000));
-            case CLUSTER_PUTS, CLUSTER_TLS -> List.of(puts(100_000, 300), puts(100_000, 300));
-            case CLUSTER_ONE_CLIENT -> List.of(puts(20_000, 50), puts(5_000, 1));
+            case FIRST_PUTS -> List.of(generator.puts(60_000, 1000));
+            case SECOND_PUTS -> List.of(manyPuts, manyPuts);
+            case ONE_CLIENT -> List.of(generator.puts(20_000, 50), generator.puts(10_000, 1));
+            case KEEP_ALIVES -> List.of(generator.keepAlives(30_000), generator.keepAlives(60_000));
+            case WATCHES -> List.of(generator.puts(60_000, 1000), watches, watches);
+            case CLUSTER_PUTS, CLUSTER_TLS -> List.of(clusterPuts, clusterPuts);
+            case CLUSTER_ONE_CLIENT -> List.of(generator.puts(20_000, 50), generator.puts(5_000, 1));
         };
     }
 
@@ -72,7 +72,7 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios, double sc
 
     @Override
     public void prepare(ServerCommand command) throws InterruptedException {
-        generator.warmUp(command, scale);
+        generator.warmUp(command);
     }
 
     @Override
@@ -82,6 +82,8 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios, double sc
             if (scenario == Scenario.CLUSTER_TLS) {
                 try (MutualTls tls = MutualTls.create(command.root())) {
                     results.add(measure(tls.secure(command), scenario));
+                } catch (IOException failure) {
+                    throw new UncheckedIOException(failure);
                 }
             } else {
                 results.add(measure(command, scenario));
@@ -105,22 +107,5 @@ record FirstMinutes(LoadGenerator generator, List<Scenario> scenarios, double sc
             server.members().forEach(MeasuredMember::kill);
             return new Result(scenario.title, figures);
         }
-    }
-
-    /** Ten clients share a connection. */
-    private Load puts(long count, int clients) {
-        return server -> generator.puts(server, scaled(count), clients, Math.max(1, clients / 10));
-    }
-
-    private Load keepAlives(long count) {
-        return server -> generator.keepAlives(server, scaled(count));
-    }
-
-    private Load watches(long puts) {
-        return server -> generator.watches(server, scaled(puts));
-    }
-
-    private long scaled(long count) {
-        return Math.max(1, Math.round(count * scale));
     }
 }

@@ -16,39 +16,26 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 
-/** What puts notice of long work on a store that is full of values, and how long the work takes. */
-final class FullStore implements Trial {
+/**
+ * What puts notice of long work on a store that is full of values, and how long the work takes.
+ *
+ * @param quietSeconds how long the puts go on before the work begins
+ */
+record FullStore(Work work, int storeMebibytes, double quietSeconds) implements Trial {
     private static final int VALUE_BYTES = 4096;
     private static final int PUTS_PER_SECOND = 200;
     private static final int WORK_SECONDS_MAX = 600;
 
-    private final Work work;
-    private final int storeMebibytes;
-    private final double quietSeconds;
-
     enum Work {
         /** Streamed while 64 clients put as fast as they can. */
-        SNAPSHOT("snapshot"),
+        SNAPSHOT,
         /** Done while puts come at a fixed rate, so that the time for which it stops them counts. */
-        DEFRAGMENTATION("defrag");
-
-        private final String title;
-
-        Work(String title) {
-            this.title = title;
-        }
-    }
-
-    /** @param quietSeconds how long the puts go on before the work begins */
-    FullStore(Work work, int storeMebibytes, double quietSeconds) {
-        this.work = work;
-        this.storeMebibytes = storeMebibytes;
-        this.quietSeconds = quietSeconds;
+        DEFRAGMENTATION
     }
 
     @Override
     public String name() {
-        return work.title;
+        return work == Work.SNAPSHOT ? "snapshot" : "defrag";
     }
 
     @Override

@@ -19,8 +19,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Grows a store. At each size, measures several workloads, memory and disk usage, crash recovery and restart. */
-final class GrowingStore implements Trial {
+/**
+ * Grows a store. At each size, measures several workloads, memory and disk usage, crash recovery and restart.
+ *
+ * @param sizes numbers of keys, ascending
+ * @param seconds the duration of each workload
+ */
+record GrowingStore(List<Long> sizes, double seconds) implements Trial {
     private static final int FILL_SECONDS_MAX = 7200;
     private static final int RANGE_KEYS = 10_000;
 
@@ -35,18 +40,6 @@ final class GrowingStore implements Trial {
      */
     private static final int SCATTERED_DURATION_FACTOR = 6;
 
-    private final List<Long> sizes;
-    private final double seconds;
-
-    /**
-     * @param sizes numbers of keys, ascending
-     * @param seconds the duration of each workload
-     */
-    GrowingStore(List<Long> sizes, double seconds) {
-        this.sizes = List.copyOf(sizes);
-        this.seconds = seconds;
-    }
-
     @Override
     public String name() {
         return "store";
@@ -60,7 +53,7 @@ final class GrowingStore implements Trial {
             long stored = 0;
             double firstRate = 0;
             for (long size : sizes) {
-                long batches = (size - stored + Workload.BATCH_KEYS - 1) / Workload.BATCH_KEYS;
+                long batches = Workload.batchesFor(size - stored);
                 Measurement filling = server.drive(Workload.batchFill(stored, size), batches, FILL_SECONDS_MAX);
                 stored = size;
                 String suffix = label(size);

@@ -12,46 +12,58 @@ interface LoadGenerator {
     int WATCH_STREAMS = 10;
     int WATCHED_PUTS_PER_SECOND = 200;
 
-    /** Runs before the first round, so that only the measured server is cold. */
-    default void warmUp(ServerCommand command, double scale) throws InterruptedException {}
+    /** A fixed number of requests. */
+    interface Load {
+        Map<Figure, Double> on(MeasuredServer server) throws InterruptedException;
+    }
 
-    Map<Figure, Double> puts(MeasuredServer server, long count, int clients, int connections)
-            throws InterruptedException;
+    /** Multiplies all numbers of requests. */
+    double scale();
+
+    default long scaled(long count) {
+        return Math.max(1, Math.round(count * scale()));
+    }
+
+    /** Runs before the first round, so that only the measured server is cold. */
+    default void warmUp(ServerCommand command) throws InterruptedException {}
+
+    /** Ten clients share a connection. */
+    Load puts(long count, int clients);
 
     /** Lease renewals from 100 clients. */
-    Map<Figure, Double> keepAlives(MeasuredServer server, long count) throws InterruptedException;
+    Load keepAlives(long count);
 
     /** Puts to one key that all watchers watch. The figures are per event. */
-    Map<Figure, Double> watches(MeasuredServer server, long puts) throws InterruptedException;
+    Load watches(long puts);
 
     /** This program's own drivers, on grpc-java. Puts are spread over {@code keys} keys. */
-    record BuiltIn(long keys) implements LoadGenerator {
+    record BuiltIn(long keys, double scale) implements LoadGenerator {
         private static final double SECONDS_MAX = 3_600;
 
         @Override
-        public void warmUp(ServerCommand command, double scale) throws InterruptedException {
+        public void warmUp(ServerCommand command) throws InterruptedException {
             try (MeasuredServer server = command.withMembers(1).start()) {
-                keepAlives(server, (long) (60_000 * scale));
-                puts(server, (long) (2_000 * scale), 1, 1);
-                puts(server, (long) (60_000 * scale), 1000, 100);
+                keepAlives(60_000).on(server);
+                puts(2_000, 1).on(server);
+                puts(60_000, 1000).on(server);
             }
         }
 
         @Override
-        public Map<Figure, Double> puts(MeasuredServer server, long count, int clients, int connections)
-                throws InterruptedException {
-            return Figure.of(server.drive(Workload.puts(clients, connections, keys), count, SECONDS_MAX));
+        public Load puts(long count, int clients) {
+            Workload puts = Workload.puts(clients, Math.max(1, clients / 10), keys);
+            return server -> Figure.of(server.drive(puts, scaled(count), SECONDS_MAX));
         }
 
         @Override
-        public Map<Figure, Double> keepAlives(MeasuredServer server, long count) throws InterruptedException {
-            return Figure.of(SteadyWorkload.keepAlive(server, count, SECONDS_MAX));
+        public Load keepAlives(long count) {
+            return server -> Figure.of(SteadyWorkload.keepAlive(server, scaled(count), SECONDS_MAX));
         }
 
         @Override
-        public Map<Figure, Double> watches(MeasuredServer server, long puts) throws InterruptedException {
-            return Figure.of(SteadyWorkload.watch(WATCHERS, WATCH_STREAMS, WATCHED_PUTS_PER_SECOND)
-                    .on(server, (double) puts / WATCHED_PUTS_PER_SECOND));
+        public Load watches(long puts) {
+            return server -> Figure.of(SteadyWorkload.watch(WATCHERS, WATCH_STREAMS, WATCHED_PUTS_PER_SECOND)
+                    .on(server, (double) scaled(puts) / WATCHED_PUTS_PER_SECOND));
         }
     }
 }

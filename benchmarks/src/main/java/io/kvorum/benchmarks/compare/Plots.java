@@ -1,10 +1,9 @@
 package io.kvorum.benchmarks.compare;
 
-import io.kvorum.benchmarks.plot.LineCharts;
+import io.kvorum.benchmarks.plot.Markup;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
@@ -32,20 +31,12 @@ final class Plots {
     private static final int BAR_HEIGHT = 12;
     private static final int BAR_STEP = 38;
 
-    /** Continues the {@code svg} start tag after the dimensions in {@code viewBox}. */
-    private static final String STYLE = """
-            " font-family="system-ui, sans-serif" font-size="13">
-              <style>
-                text { fill: #1f2933 }
-                line { stroke: #1f2933; stroke-width: 2 }
-                .title { font-weight: 600 }
-                @media (prefers-color-scheme: dark) { text { fill: #e4e7eb } line { stroke: #e4e7eb } }
-              </style>
-            """;
+    private static final String STYLE =
+            "line { stroke: #1f2933; stroke-width: 2 } @media (prefers-color-scheme: dark) { line { stroke: #e4e7eb } }";
 
     private final Comparison comparison;
     private final int chartHeight;
-    private final StringBuilder charts = new StringBuilder();
+    private final Markup svg = new Markup();
     private int count;
 
     Plots(Comparison comparison) {
@@ -67,37 +58,30 @@ final class Plots {
             }
         }
         int rows = (count + COLUMNS - 1) / COLUMNS;
-        return "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + COLUMNS * CHART_WIDTH + " "
-                + rows * chartHeight + STYLE + charts + "</svg>\n";
+        return svg.image(COLUMNS * CHART_WIDTH, rows * chartHeight, STYLE);
     }
 
     private void chart(String workload, Figure figure, double largest) {
         int left = count % COLUMNS * CHART_WIDTH + MARGIN;
         int top = count / COLUMNS * chartHeight + MARGIN;
-        text(left, top + 10, " class=\"title\"", workload);
-        text(left, top + 27, "", figure.title() + (figure.higherIsBetter() ? ", higher" : ", lower") + " is better");
+        String better = figure.higherIsBetter() ? "higher" : "lower";
+        svg.add("<text x='%d' y='%d' class='title'>%s</text>", left, top + 10, workload);
+        svg.add("<text x='%d' y='%d'>%s, %s is better</text>", left, top + 27, figure.title(), better);
         int y = top + TITLE_HEIGHT;
         for (int i = 0; i < comparison.servers().size(); i++) {
             String server = comparison.servers().get(i);
             OptionalDouble value = comparison.figure(workload, server, figure);
-            text(left, y + 10, "", server + "  " + comparison.shownWithRange(workload, server, figure));
-            long width = width(value.orElse(0), largest);
-            charts.append(String.format(
-                    Locale.ROOT,
-                    "  <rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"%s\"/>%n",
-                    left,
-                    y + 15,
-                    Math.max(width, value.isPresent() ? 1 : 0),
-                    BAR_HEIGHT,
-                    LineCharts.colour(i)));
+            String shown = comparison.shownWithRange(workload, server, figure);
+            svg.add("<text x='%d' y='%d'>%s  %s</text>", left, y + 10, server, shown);
+            long width = Math.max(width(value.orElse(0), largest), value.isPresent() ? 1 : 0);
+            svg.add(
+                    "<rect x='%d' y='%d' width='%d' height='%d' fill='%s'/>",
+                    left, y + 15, width, BAR_HEIGHT, Markup.colour(i));
             List<Double> rounds = comparison.rounds(workload, server, figure);
             if (rounds.size() > 1) {
-                charts.append(String.format(
-                        Locale.ROOT,
-                        "  <line x1=\"%d\" x2=\"%d\" y1=\"%d\" y2=\"%3$d\"/>%n",
-                        left + width(rounds.get(0), largest),
-                        left + width(rounds.get(rounds.size() - 1), largest),
-                        y + 15 + BAR_HEIGHT / 2));
+                long from = left + width(rounds.get(0), largest);
+                long to = left + width(rounds.get(rounds.size() - 1), largest);
+                svg.add("<line x1='%d' x2='%d' y1='%d' y2='%3$d'/>", from, to, y + 15 + BAR_HEIGHT / 2);
             }
             y += BAR_STEP;
         }
@@ -106,14 +90,5 @@ final class Plots {
 
     private static long width(double value, double largest) {
         return Math.round((CHART_WIDTH - 2 * MARGIN) * value / Math.max(largest, 1e-9));
-    }
-
-    private void text(int x, int y, String attributes, String text) {
-        charts.append(
-                String.format(Locale.ROOT, "  <text x=\"%d\" y=\"%d\"%s>%s</text>%n", x, y, attributes, escaped(text)));
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 }

@@ -18,22 +18,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
-/** What clients notice while the members of a cluster are restarted one after the other. */
-final class RollingRestart implements Trial {
+/**
+ * What clients notice while the members of a cluster are restarted one after the other.
+ *
+ * @param warmup seconds of load before the clients that count come
+ * @param calmSeconds how long these put before the first restart, and after the last
+ */
+record RollingRestart(double warmup, long calmSeconds) implements Trial {
     private static final int PUTS_PER_SECOND = 200;
     private static final int CLIENTS = 8;
-
-    private final double warmup;
-    private final long calmSeconds;
-
-    /**
-     * @param warmup seconds of load before the clients that count come
-     * @param calmSeconds how long these put before the first restart, and after the last
-     */
-    RollingRestart(double warmup, long calmSeconds) {
-        this.warmup = warmup;
-        this.calmSeconds = calmSeconds;
-    }
 
     @Override
     public String name() {

@@ -1,7 +1,12 @@
 package io.kvorum.benchmarks.compare;
 
+import com.google.common.collect.Collections2;
+import com.google.common.collect.Maps;
+import io.kvorum.benchmarks.compare.LoadGenerator.Load;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Rounds;
+import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -12,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -20,9 +24,8 @@ import java.util.function.Function;
  * take turns in each workload of each round.
  *
  * @param selected the workloads to measure; the warm-up does not depend on them
- * @param scale multiplies all numbers of requests
  */
-record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, double scale, PrintWriter progress) {
+record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, PrintWriter progress) {
     static final String PUTS = "puts, 300 clients";
     static final String TLS_PUTS = "puts, 300 clients, mutual TLS";
     static final String PACED_PUTS = "200 puts per second";
@@ -66,11 +69,13 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, doub
         }
     }
 
-    private interface Load {
-        Map<Figure, Double> on(MeasuredServer server) throws InterruptedException;
+    private record Row(Selectable workload, String name, List<Figure> figures, Load load)
+            implements Rounds.Step<MeasuredServer> {
+        @Override
+        public List<Trial.Result> measure(MeasuredServer server, int round) throws InterruptedException {
+            return List.of(new Trial.Result(name, Maps.filterKeys(load.on(server), figures::contains)));
+        }
     }
-
-    private record Row(Selectable workload, String name, List<Figure> figures, Load load) {}
 
     Comparison run(List<ServerCommand> servers, List<Network> networks, int rounds)
             throws InterruptedException, IOException {
@@ -80,21 +85,21 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, doub
                 servers.stream().map(server -> server.withMembers(MEMBERS)).toList();
         if (networks.contains(Network.PLAIN)) {
             List<Load> warmUp = List.of(
-                    puts(200_000, 300),
-                    puts(30_000, 3),
-                    keepAlives(60_000),
-                    reads(60_000),
+                    tool.puts(200_000, 300),
+                    tool.puts(30_000, 3),
+                    tool.keepAlives(60_000),
+                    tool.reads(60_000),
                     watches(500, 30),
-                    puts(60_000, 300));
+                    tool.puts(60_000, 300));
             measure(clusters, ServerCommand::start, warmUp, plainRows(), rounds, comparison);
         }
         if (networks.contains(Network.TLS)) {
             try (MutualTls tls = MutualTls.create(servers.get(0).root())) {
-                List<Row> rows = List.of(new Row(Selectable.TLS_PUTS, TLS_PUTS, RATES, puts(40_000, 300)));
+                List<Row> rows = List.of(new Row(Selectable.TLS_PUTS, TLS_PUTS, RATES, tool.puts(40_000, 300)));
                 measure(
                         clusters,
                         cluster -> tls.secure(cluster).start(),
-                        List.of(puts(260_000, 300)),
+                        List.of(tool.puts(260_000, 300)),
                         rows,
                         rounds,
                         comparison);
@@ -117,15 +122,11 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, doub
                         Selectable.PUTS,
                         PUTS,
                         List.of(Figure.RATE, Figure.P99, Figure.RESIDENT, Figure.FAILURES),
-                        puts(40_000, 300)),
-                new Row(Selectable.ONE_CLIENT, "puts, one client", RATES, puts(2_000, 1)),
-                new Row(
-                        Selectable.PACED_PUTS,
-                        PACED_PUTS,
-                        LATENCIES,
-                        server -> tool.pacedPuts(server, scaled(1_500), 200)),
-                new Row(Selectable.READS, "linearizable reads, 300 clients", RATES, reads(30_000)),
-                new Row(Selectable.KEEP_ALIVES, KEEP_ALIVES, RATES, keepAlives(30_000)),
+                        tool.puts(40_000, 300)),
+                new Row(Selectable.ONE_CLIENT, "puts, one client", RATES, tool.puts(2_000, 1)),
+                new Row(Selectable.PACED_PUTS, PACED_PUTS, LATENCIES, tool.pacedPuts(1_500, 200)),
+                new Row(Selectable.READS, "linearizable reads, 300 clients", RATES, tool.reads(30_000)),
+                new Row(Selectable.KEEP_ALIVES, KEEP_ALIVES, RATES, tool.keepAlives(30_000)),
                 new Row(Selectable.WATCHES, WATCHES, LATENCIES, watches(200, 4)));
     }
 
@@ -136,10 +137,9 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, doub
             List<Row> available,
             int rounds,
             Comparison comparison)
-            throws InterruptedException {
-        List<Row> rows = available.stream()
-                .filter(row -> selected.contains(row.workload()))
-                .toList();
+            throws InterruptedException, IOException {
+        List<Rounds.Step<MeasuredServer>> rows =
+                List.copyOf(Collections2.filter(available, row -> selected.contains(row.workload())));
         if (rows.isEmpty()) {
             return;
         }
@@ -153,20 +153,9 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, doub
                     load.on(server);
                 }
             }
-            // Round 0 completes the warm-up.
-            for (int round = 0; round <= rounds; round++) {
-                for (Row row : rows) {
-                    for (MeasuredServer server : running) {
-                        Map<Figure, Double> figures = row.load().on(server);
-                        progress.printf(
-                                "%s round %d %s: %s%n", server.name(), round, row.name(), TrialRounds.told(figures));
-                        figures.keySet().retainAll(row.figures());
-                        if (round > 0) {
-                            comparison.add(row.name(), server.name(), figures);
-                        }
-                    }
-                }
-            }
+            Rounds<MeasuredServer> turns = new Rounds<>(running, comparison, progress);
+            turns.warmUp(rows);
+            turns.run(rounds, rows);
         } finally {
             // The data is discarded, and the last members of a cluster take seconds to stop gracefully.
             running.forEach(server -> server.members().forEach(MeasuredMember::kill));
@@ -174,42 +163,21 @@ record SettledClusters(EtcdBenchmark tool, Collection<Selectable> selected, doub
         }
     }
 
-    /** Ten clients share a connection. */
-    private Load puts(long count, int clients) {
-        return server -> tool.puts(server, scaled(count), clients, Math.max(1, clients / 10));
-    }
-
-    private Load keepAlives(long count) {
-        return server -> tool.keepAlives(server, scaled(count));
-    }
-
-    private Load reads(long count) {
-        return server -> tool.reads(server, server.members(), scaled(count), 300, 30);
-    }
-
     /** Uses the built-in generator, because etcd's program measures a watch only from the response to the put. */
     private Load watches(int putsPerSecond, double seconds) {
-        return server ->
-                Figure.of(SteadyWorkload.watch(10, 10, putsPerSecond).on(server, Math.max(0.5, seconds * scale)));
+        return server -> Figure.of(
+                SteadyWorkload.watch(10, 10, putsPerSecond).on(server, Math.max(0.5, seconds * tool.scale())));
     }
 
     private Load followerReads(PeerDelay delay, int roundTripMilliseconds, long count) {
         return server -> {
-            MeasuredMember leader = server.awaitLeader();
-            List<MeasuredMember> follower = server.members().stream()
-                    .filter(member -> member != leader)
-                    .limit(1)
-                    .toList();
+            MeasuredMember follower = server.otherThan(server.awaitLeader());
             delay.setRoundTrip(Duration.ofMillis(roundTripMilliseconds));
             try {
-                return tool.reads(server, follower, scaled(count), 1, 1);
+                return tool.readsAt(follower, count).on(server);
             } finally {
                 delay.setRoundTrip(Duration.ZERO);
             }
         };
-    }
-
-    private long scaled(long count) {
-        return Math.max(1, Math.round(count * scale));
     }
 }

@@ -39,13 +39,9 @@ record Tenfold(List<String> names, double scale, PrintWriter progress) {
 
     /** What {@code --tenfold} takes. */
     static final class Names implements Iterable<String> {
-        static List<String> accepted() {
-            return Stream.concat(Stream.of(ALL), operationNames()).toList();
-        }
-
         @Override
         public Iterator<String> iterator() {
-            return accepted().iterator();
+            return Stream.concat(Stream.of(ALL), operationNames()).iterator();
         }
     }
 

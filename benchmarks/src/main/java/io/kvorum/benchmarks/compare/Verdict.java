@@ -1,8 +1,8 @@
 package io.kvorum.benchmarks.compare;
 
 import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Table;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalDouble;
 
 /** Holds the first server's figures against the goals. */
@@ -10,13 +10,9 @@ record Verdict(List<Goal> goals) {
     /** The name that {@code compare --grpc-direct} gives its second Kvorum. Goals are not relative to that one. */
     private static final String DIRECT = "kvorum-direct";
 
-    Verdict {
-        goals = List.copyOf(goals);
-    }
-
     /** A table in Markdown with the goals whose workloads were measured; empty if there are none. */
     String of(Comparison comparison) {
-        StringBuilder lines = new StringBuilder();
+        Table lines = Table.of("", "workload", "figure", "measured", "goal", "verdict");
         for (Goal goal : goals) {
             if (goal.bound().relative()) {
                 for (String other : comparison.servers()) {
@@ -29,22 +25,15 @@ record Verdict(List<Goal> goals) {
                 line(lines, goal, "", comparison.figure(goal.workload(), first, goal.figure()));
             }
         }
-        return lines.isEmpty()
-                ? ""
-                : "\n| workload | figure | measured | goal | verdict |\n|---|---|---|---|---|\n" + lines;
+        return lines.rows().isEmpty() ? "" : "\n" + lines.markdown();
     }
 
-    private static void line(StringBuilder lines, Goal goal, String unit, OptionalDouble measured) {
-        if (measured.isPresent()) {
-            lines.append(String.format(
-                    Locale.ROOT,
-                    "| %s | %s | %,.2f%s | %s | %s |%n",
-                    goal.workload(),
-                    goal.figure().title(),
-                    measured.getAsDouble(),
-                    unit,
-                    goal.wanted(),
-                    goal.bound().isMetBy(measured.getAsDouble()) ? "met" : "missed"));
-        }
+    private static void line(Table lines, Goal goal, String unit, OptionalDouble measured) {
+        measured.ifPresent(value -> lines.add(
+                goal.workload(),
+                goal.figure().title(),
+                Table.number(value, 2) + unit,
+                goal.wanted(),
+                goal.bound().isMetBy(value) ? "met" : "missed"));
     }
 }

@@ -17,15 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Thousands of clients of the v2 API and of the JSON gateway that wait at once, with 1 GiB of heap. */
-final class Waiters implements Trial {
+record Waiters(int waitersPerKind) implements Trial {
     /** What a server opens besides the connections of those who wait. */
     private static final long OTHER_FILES = 1_000;
-
-    private final int waitersPerKind;
-
-    Waiters(int waitersPerKind) {
-        this.waitersPerKind = waitersPerKind;
-    }
 
     @Override
     public String name() {

@@ -10,18 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures each kind of call on a freshly started server, without warm-up. */
-final class YoungServer implements Trial {
+record YoungServer(String name, List<SteadyWorkload> workloads, double seconds) implements Trial {
     private static final List<String> KINDS = List.of("put1", "put300", "get1000", "txn1000", "keepalive", "watch1000");
-
-    private final String name;
-    private final List<SteadyWorkload> workloads;
-    private final double seconds;
-
-    YoungServer(String name, List<SteadyWorkload> workloads, double seconds) {
-        this.name = name;
-        this.workloads = List.copyOf(workloads);
-        this.seconds = seconds;
-    }
 
     static YoungServer ofEachKind(long keys, double seconds) {
         return of("young", KINDS, keys, seconds);
@@ -43,11 +33,6 @@ final class YoungServer implements Trial {
     /** The name of a workload's row in the report. */
     static String row(String workload) {
         return "young, " + workload;
-    }
-
-    @Override
-    public String name() {
-        return name;
     }
 
     /** Runs each workload once to warm up the driver, so that only the server is cold during the measurement. */

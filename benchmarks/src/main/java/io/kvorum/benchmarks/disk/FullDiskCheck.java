@@ -41,7 +41,7 @@ public final class FullDiskCheck implements Check {
             return Section.notRun(obstacle.get());
         }
         List<Section.Failure> failures = new ArrayList<>();
-        List<List<Table.Cell>> rows = new ArrayList<>();
+        Table table = Table.of("Rejected writes", "configuration", "full disk", "error");
         for (ServerCommand candidate : subject.candidates()) {
             boolean usesWal = subject.configuration(candidate).usesWal();
             try (PrivateMounts mounts = new PrivateMounts();
@@ -58,11 +58,11 @@ public final class FullDiskCheck implements Check {
                     progress.accept(candidate.name() + ": " + situation);
                     cluster.verify("its first start");
                     cluster.complete("the first writes", 100, cluster.client::write);
-                    rows.add(Table.row(candidate.name(), "storage", exhaustStorage(cluster, data)));
+                    table.add(candidate.name(), "storage", exhaustStorage(cluster, data));
                     fillAndResume(cluster, data);
                     situation = "full log disk";
                     progress.accept(candidate.name() + ": " + situation);
-                    rows.add(Table.row(candidate.name(), "log", exhaustLog(cluster, log)));
+                    table.add(candidate.name(), "log", exhaustLog(cluster, log));
                     fillAndResume(cluster, log);
                     situation = "restart after full disks";
                     cluster.kill();
@@ -74,11 +74,7 @@ public final class FullDiskCheck implements Check {
         }
         String summary =
                 "This check fills the storage's disk and then the log's disk, for all members at once. The server must reject writes, serve reads, resume writes without a restart once there is space, and lose nothing.";
-        return new Section(
-                summary,
-                List.of(),
-                failures,
-                List.of(new Table("Rejected writes", List.of("configuration", "full disk", "error"), rows)));
+        return new Section(summary, List.of(), failures, List.of(table));
     }
 
     /** A tmpfs, because ext4 reserves blocks for root, and the member runs as root here. */

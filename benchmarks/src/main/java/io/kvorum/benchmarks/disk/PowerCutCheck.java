@@ -94,7 +94,13 @@ public final class PowerCutCheck implements Check {
             return Section.notRun(obstacle.get());
         }
         List<Section.Failure> failures = new ArrayList<>();
-        List<List<Table.Cell>> rows = new ArrayList<>();
+        Table table = Table.of(
+                "Cuts",
+                "configuration",
+                "result",
+                "acknowledged writes",
+                fileSystems.stream().map(type -> "on " + type),
+                Stream.of(Activity.values()).map(activity -> "during " + activity.label));
         int total = 0;
         List<Gap> gaps = new ArrayList<>();
         if (cuts != null && cuts < CONCLUSIVE_CUTS || snapshotCuts < CONCLUSIVE_SNAPSHOT_CUTS) {
@@ -108,10 +114,18 @@ public final class PowerCutCheck implements Check {
             CutResults results = cut(
                     subject,
                     candidate,
-                    now + (end - now) / (subject.candidates().size() - rows.size()),
+                    now
+                            + (end - now)
+                                    / (subject.candidates().size()
+                                            - table.rows().size()),
                     progress);
             results.failure.ifPresent(failures::add);
-            rows.add(row(candidate, results));
+            table.add(
+                    candidate.name(),
+                    results.failure.isEmpty() ? "no loss" : "failed",
+                    results.writes,
+                    fileSystems.stream().map(type -> results.cutsByType.getOrDefault(type, 0)),
+                    Stream.of(Activity.values()).map(activity -> Collections.frequency(results.cuts, activity)));
             total += results.cuts.size();
             if (results.failure.isEmpty()
                     && results.snapshots < Collections.frequency(results.cuts, Activity.SNAPSHOT)) {
@@ -124,7 +138,7 @@ public final class PowerCutCheck implements Check {
                 + ". A cut discards all unsynced data of all members, and the server must then recover every acknowledged put and deletion."
                 + (failures.isEmpty() ? "" : " If it lost data, a file or a directory was probably not synced.")
                 + LIMITS;
-        return new Section(summary, gaps, failures, List.of(new Table("Cuts", headings(), rows)));
+        return new Section(summary, gaps, failures, List.of(table));
     }
 
     /** Why this machine cannot cut the power of a file system; empty if it can. */
@@ -186,20 +200,5 @@ public final class PowerCutCheck implements Check {
     private boolean continues(CutResults results, long deadline) {
         int byDefault = System.nanoTime() < deadline ? DEFAULT_CUTS : CONCLUSIVE_CUTS;
         return results.failure.isEmpty() && results.cuts.size() < (cuts == null ? byDefault : cuts);
-    }
-
-    private List<String> headings() {
-        List<String> headings = new ArrayList<>(List.of("configuration", "result", "acknowledged writes"));
-        fileSystems.forEach(type -> headings.add("on " + type));
-        Stream.of(Activity.values()).forEach(activity -> headings.add("during " + activity.label));
-        return headings;
-    }
-
-    private List<Table.Cell> row(ServerCommand candidate, CutResults results) {
-        List<Object> cells = new ArrayList<>(
-                List.of(candidate.name(), results.failure.isEmpty() ? "no loss" : "failed", results.writes));
-        fileSystems.forEach(type -> cells.add(results.cutsByType.getOrDefault(type, 0)));
-        Stream.of(Activity.values()).forEach(activity -> cells.add(Collections.frequency(results.cuts, activity)));
-        return Table.row(cells.toArray());
     }
 }

@@ -37,12 +37,12 @@ public final class SlowDiskCheck implements Check {
     public Section run(Subject subject, Consumer<String> progress) throws InterruptedException {
         List<Section.Failure> failures = new ArrayList<>();
         List<Gap> gaps = new ArrayList<>();
-        List<List<Table.Cell>> rows = new ArrayList<>();
+        Table table = Table.of("With slow syncs", "configuration", "seconds", "acknowledged writes", "failed writes");
         for (ServerCommand candidate : subject.candidates()) {
             progress.accept(candidate.name() + ": delaying every sync");
             try (CheckedCluster cluster = new CheckedCluster(candidate, Mounts.INHERITED, List.of(), 0, progress)) {
                 try {
-                    rows.add(slowDown(candidate.name(), cluster));
+                    table.add(slowDown(candidate.name(), cluster));
                 } catch (Violation violation) {
                     failures.add(cluster.failure("slow disk", violation, subject.replayCommand(this, "")));
                 } catch (IOException refused) {
@@ -53,8 +53,8 @@ public final class SlowDiskCheck implements Check {
         }
         String summary = "This check delays every sync of every member by " + DELAY.toMillis()
                 + " ms during writes and a compaction. The server must keep serving, without an election or a lost write.";
-        List<String> headings = List.of("configuration", "seconds", "acknowledged writes", "failed writes");
-        return new Section(summary, gaps, failures, List.of(new Table("With slow syncs", headings, rows)));
+
+        return new Section(summary, gaps, failures, List.of(table));
     }
 
     private static List<Table.Cell> slowDown(String name, CheckedCluster cluster)

@@ -4,13 +4,13 @@ import io.kvorum.benchmarks.growth.Stopwatch.Timing;
 import io.kvorum.benchmarks.result.Table;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The times of each server at both sizes, and the ratio of the first server's time at the larger size to that of each other server. */
 public final class GrowthTable {
@@ -37,36 +37,33 @@ public final class GrowthTable {
     }
 
     public String markdown() {
-        List<String> headings = new ArrayList<>(List.of("operation", "N"));
-        servers.forEach(server -> headings.addAll(List.of(server + ", ms", server + ", CPU ms")));
-        servers.stream().skip(1).forEach(other -> headings.add(servers.get(0) + " ÷ " + other));
-        return new Table(
-                        "growth",
-                        headings,
-                        rows.entrySet().stream()
-                                .map(row -> cells(row.getKey(), row.getValue()))
-                                .toList())
-                .markdown();
+        List<String> others = servers.subList(1, servers.size());
+        Table table = Table.of(
+                "growth",
+                "operation",
+                "N",
+                servers.stream().flatMap(server -> Stream.of(server + ", ms", server + ", CPU ms")),
+                others.stream().map(other -> servers.get(0) + " ÷ " + other));
+        rows.forEach((row, byServer) -> table.add(
+                row.title,
+                Table.number(row.usualSize, 0) + " → " + Table.number(row.largeSize, 0),
+                servers.stream().flatMap(server -> changes(byServer.get(server))),
+                others.stream().map(other -> ratio(byServer.get(servers.get(0)), byServer.get(other)))));
+        return table.markdown();
     }
 
-    private List<Table.Cell> cells(Row row, Map<String, Growth> byServer) {
-        List<String> cells = new ArrayList<>(
-                List.of(row.title, String.format(Locale.ROOT, "%,d → %,d", row.usualSize, row.largeSize)));
-        for (String server : servers) {
-            Growth growth = byServer.get(server);
-            cells.add(growth == null ? MISSING : change(growth.usual.milliseconds(), growth.large.milliseconds()));
-            cells.add(
-                    growth == null ? MISSING : change(growth.usual.cpuMilliseconds(), growth.large.cpuMilliseconds()));
-        }
-        Growth first = byServer.get(servers.get(0));
-        for (String server : servers.subList(1, servers.size())) {
-            Growth other = byServer.get(server);
-            cells.add(
-                    first == null || other == null
-                            ? ""
-                            : rounded(first.large.milliseconds() / other.large.milliseconds(), TWO_DIGITS));
-        }
-        return Table.row(cells.toArray());
+    private static Stream<String> changes(@Nullable Growth growth) {
+        return growth == null
+                ? Stream.of(MISSING, MISSING)
+                : Stream.of(
+                        change(growth.usual.milliseconds(), growth.large.milliseconds()),
+                        change(growth.usual.cpuMilliseconds(), growth.large.cpuMilliseconds()));
+    }
+
+    private static String ratio(@Nullable Growth first, @Nullable Growth other) {
+        return first == null || other == null
+                ? ""
+                : rounded(first.large.milliseconds() / other.large.milliseconds(), TWO_DIGITS);
     }
 
     /** CPU time is counted in ticks, so it can be 0. */

@@ -55,6 +55,9 @@ final class KubernetesBenchmark implements Callable<Integer> {
     @Option(names = "--no-restart", description = "Does not measure restarts.")
     private boolean noRestart;
 
+    @Option(names = "--goals", description = "Also compares the results with Kvorum's own targets.")
+    private boolean goals;
+
     @Mixin
     private RunningClusterOptions endpoints = new RunningClusterOptions();
 
@@ -122,7 +125,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
                 attempt(results, result, () -> measureCatchUp(command, result));
             }
         }
-        out.println(new Report(results).table());
+        out.println(new Report(results, goals).table());
         progress.println("report.md, plots.svg and samples.csv are in " + output);
         return results.stream().allMatch(result -> result.problems().isEmpty()) ? 0 : 1;
     }
@@ -152,7 +155,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
             Stream.of(failure.getSuppressed()).forEach(later -> result.addProblem(describe(later)));
             progress.println(result.server() + " failed: " + describe(failure));
         }
-        Report report = new Report(results);
+        Report report = new Report(results, goals);
         Files.writeString(output.resolve("report.md"), scenario.describe() + "\n\n" + report.table());
         Files.writeString(output.resolve("samples.csv"), report.csv());
         Files.writeString(output.resolve("plots.svg"), TimePlots.svg(results));

@@ -1,7 +1,7 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import io.kvorum.benchmarks.result.Bound;
-import java.util.Locale;
+import io.kvorum.benchmarks.result.Table;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ enum Metric {
     }
 
     String format(double value) {
-        return String.format(Locale.ROOT, "%,." + decimals + "f", value);
+        return Table.number(value, decimals);
     }
 
     Optional<Bound> goal() {

@@ -8,27 +8,24 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The results of all servers as a Markdown table and as CSV. */
-record Report(List<RunResult> results) {
+/** The results of all servers as a Markdown table and as CSV. With {@code goals}, the table judges them by Kvorum's own targets. */
+record Report(List<RunResult> results, boolean goals) {
     /** Ratios are relative to the server with this name. */
     static final String BASELINE = "etcd";
 
     String table() {
         Optional<RunResult> etcd = results.stream().filter(Report::isBaseline).findFirst();
-        List<String> headings = new ArrayList<>(List.of(""));
-        results.forEach(result -> headings.add(result.server()));
-        headings.add("target");
-        List<List<Table.Cell>> rows = new ArrayList<>();
+        Table table =
+                Table.of("Results", "", results.stream().map(RunResult::server), goals ? List.of("target") : List.of());
         for (Metric metric : Metric.values()) {
             if (results.stream().anyMatch(result -> Double.isFinite(result.get(metric)))) {
                 double baseline = etcd.map(result -> result.get(metric)).orElse(Double.NaN);
-                List<String> cells = new ArrayList<>(List.of(metric.title()));
-                results.forEach(result -> cells.add(cell(metric, result, baseline)));
-                cells.add(metric.goal().map(Report::describe).orElse(""));
-                rows.add(Table.row(cells.toArray()));
+                List<String> target =
+                        goals ? List.of(metric.goal().map(Report::describe).orElse("")) : List.of();
+                table.add(metric.title(), results.stream().map(result -> cell(metric, result, baseline)), target);
             }
         }
-        StringBuilder text = new StringBuilder(new Table("Results", headings, rows).markdown()).append('\n');
+        StringBuilder text = new StringBuilder(table.markdown()).append('\n');
         for (RunResult result : results) {
             if (result.problems().isEmpty()) {
                 text.append("- ").append(result.server()).append(": every watcher saw every revision.\n");
@@ -47,7 +44,7 @@ record Report(List<RunResult> results) {
         return result.server().equals(BASELINE);
     }
 
-    private static String cell(Metric metric, RunResult result, double baseline) {
+    private String cell(Metric metric, RunResult result, double baseline) {
         double value = result.get(metric);
         if (!Double.isFinite(value)) {
             return "";
@@ -60,8 +57,11 @@ record Report(List<RunResult> results) {
         if (!Double.isFinite(judged)) {
             return metric.format(value);
         }
-        String ratio = goal.relative() ? String.format(Locale.ROOT, "%.2f ×, ", judged) : "";
-        return metric.format(value) + " (" + ratio + (goal.isMetBy(judged) ? "met" : "**missed**") + ")";
+        List<String> notes = new ArrayList<>(goal.relative() ? List.of(Table.number(judged, 2) + " ×") : List.of());
+        if (goals) {
+            notes.add(goal.isMetBy(judged) ? "met" : "**missed**");
+        }
+        return metric.format(value) + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")");
     }
 
     String csv() {

@@ -12,16 +12,10 @@ import java.util.stream.IntStream;
  *
  * <p>Closed loop: each client calls again as soon as it has its answer, which finds the highest rate. Open loop: calls
  * are due at fixed times whatever the server does, and latency counts from then on.
+ *
+ * @param serverPids the processes whose use is measured: one, or all members
  */
-public final class Driver {
-    private final LoadConnections connections;
-    private final List<Long> serverPids;
-
-    /** @param serverPids the processes whose use is measured: one, or all members */
-    public Driver(LoadConnections connections, List<Long> serverPids) {
-        this.connections = connections;
-        this.serverPids = serverPids;
-    }
+public record Driver(LoadConnections connections, List<Long> serverPids) {
 
     /** Keeps all clients busy until {@code operations} calls are done or {@code seconds} are over. */
     public Measurement closedLoop(Workload workload, long operations, double seconds) throws InterruptedException {

@@ -4,14 +4,19 @@ import static io.kvorum.benchmarks.performance.Numbers.text;
 
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.result.Comparison;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** States in words where each candidate differs most from the baseline, and what the figures leave out. */
-final class Findings {
+/**
+ * States in words where each candidate differs most from the baseline, and what the figures leave out.
+ *
+ * @param rateLabel says, for a workload and a candidate, whether its rate differs from the baseline's by more than the noise
+ */
+record Findings(Comparison results, BinaryOperator<String> rateLabel) {
     /** A JVM reads some of its own files late, so a few reads from the disk do not show that the data left the page cache. */
     private static final double DISK_READ_BYTES_IGNORED = 4 << 20;
 
@@ -25,19 +30,10 @@ final class Findings {
         }
     }
 
-    private final Profiles profiles;
-    private final BinaryOperator<String> rateLabel;
-
-    /** @param rateLabel says, for a workload and a candidate, whether its rate differs from the baseline's by more than the noise */
-    Findings(Profiles profiles, BinaryOperator<String> rateLabel) {
-        this.profiles = profiles;
-        this.rateLabel = rateLabel;
-    }
-
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
-        profiles.servers().stream().skip(1).forEach(candidate -> sentences.addAll(differences(candidate)));
-        for (String server : profiles.servers()) {
+        results.others().forEach(candidate -> sentences.addAll(differences(candidate)));
+        for (String server : results.servers()) {
             if (runs(server).stream().anyMatch(run -> !run.hasCalls())) {
                 sentences.add(
                         "The calls and caches of " + server + " were not measured: its client URL did not serve the"
@@ -51,7 +47,7 @@ final class Findings {
 
     /** The workload whose rate differs most, and the method that loses the most time unless the first sentence names it. */
     private List<String> differences(String candidate) {
-        List<ProfileDifference> all = ProfileDifference.of(profiles, candidate);
+        List<ProfileDifference> all = ProfileDifference.of(results, candidate);
         if (all.isEmpty()) {
             return List.of();
         }
@@ -72,7 +68,7 @@ final class Findings {
         return "The largest difference between %s and %s is in %s (%s): %s takes %s µs per operation instead of %s µs, and %s µs of CPU time instead of %s µs.%s"
                 .formatted(
                         candidate,
-                        profiles.servers().get(0),
+                        results.servers().get(0),
                         difference.workload(),
                         rateLabel.apply(difference.workload(), candidate),
                         candidate,
@@ -112,7 +108,7 @@ final class Findings {
 
     private Optional<String> pageCache() {
         List<String> reading = new ArrayList<>();
-        for (String server : profiles.servers()) {
+        for (String server : results.servers()) {
             double bytes = runs(server).stream()
                     .mapToDouble(run -> run.used().diskReadBytes())
                     .max()
@@ -128,7 +124,7 @@ final class Findings {
             return Optional.of("The data did not fit in the page cache, or the storage bypasses it: in one workload, "
                     + String.join(" and ", reading) + " from the disk.");
         }
-        return profiles.workloads().isEmpty()
+        return results.profiledWorkloads().isEmpty()
                 ? Optional.empty()
                 : Optional.of("The data fitted in the page cache: no workload read more than "
                         + text(DISK_READ_BYTES_IGNORED / (1 << 20))
@@ -136,8 +132,8 @@ final class Findings {
     }
 
     private List<Profile> runs(String server) {
-        return profiles.workloads().stream()
-                .flatMap(workload -> profiles.runs(workload, server).stream())
+        return results.workloads().stream()
+                .flatMap(workload -> results.profiles(workload, server).stream())
                 .toList();
     }
 }

@@ -10,6 +10,7 @@ import io.kvorum.benchmarks.report.model.Subject;
 import io.kvorum.benchmarks.result.BaselineReport;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Rounds;
 import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -19,12 +20,12 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -121,10 +122,7 @@ public final class PerformanceCheck implements Check {
     }
 
     @Override
-    public Section run(Subject subject, Consumer<String> progress) throws InterruptedException {
-        List<String> names = subject.servers().stream().map(ServerCommand::name).toList();
-        Comparison comparison = new Comparison(names);
-        Profiles profiles = new Profiles(names);
+    public Section run(Subject subject, Consumer<String> progress) throws IOException, InterruptedException {
         Map<ServerCommand, Section.Failure> failures = new LinkedHashMap<>();
         int members = subject.candidates().stream()
                 .mapToInt(ServerCommand::members)
@@ -134,32 +132,31 @@ public final class PerformanceCheck implements Check {
         if (order.size() > 1 && rounds >= BaselineReport.CONCLUSIVE_ROUNDS) {
             order.add(subject.baseline());
         }
-        int round = 0;
-        while (failures.isEmpty() && round < rounds) {
-            round++;
-            for (Trial trial : trials) {
-                for (ServerCommand server : order) {
-                    if (failures.containsKey(server) || failures.keySet().containsAll(subject.candidates())) {
-                        continue;
-                    }
-                    progress.accept(server.name() + ": " + trial.name() + ", round " + round);
-                    try {
-                        for (Trial.Result result :
-                                trial.measure(server.withMembers(members), new PrintWriter(Writer.nullWriter()))) {
-                            comparison.add(result.workload(), server.name(), result.figures());
-                            result.profile()
-                                    .ifPresent(profile -> profiles.add(result.workload(), server.name(), profile));
-                        }
-                    } catch (RuntimeException failure) {
-                        if (!subject.candidates().contains(server)) {
-                            throw new IllegalStateException("the default server failed: " + reason(failure), failure);
-                        }
-                        failures.put(server, failure(subject, server.name() + ", workload " + trial.name(), failure));
-                    }
+        AtomicInteger lastRound = new AtomicInteger(rounds);
+        PrintWriter silent = new PrintWriter(Writer.nullWriter());
+        List<Rounds.Step<ServerCommand>> steps = new ArrayList<>();
+        for (Trial trial : trials) {
+            steps.add((server, round) -> {
+                if (round > lastRound.get()
+                        || failures.containsKey(server)
+                        || failures.keySet().containsAll(subject.candidates())) {
+                    return List.of();
                 }
-            }
-            Collections.rotate(order, 1);
+                progress.accept(server.name() + ": " + trial.name() + ", round " + round);
+                try {
+                    return trial.measure(server.withMembers(members), silent);
+                } catch (RuntimeException failure) {
+                    if (!subject.candidates().contains(server)) {
+                        throw new IllegalStateException("the default server failed: " + reason(failure), failure);
+                    }
+                    failures.put(server, failure(subject, server.name() + ", workload " + trial.name(), failure));
+                    lastRound.set(round);
+                    return List.of();
+                }
+            });
         }
+        Comparison results = new Rounds<>(order, silent).run(rounds, steps);
+        int round = lastRound.get();
         String summary = String.format(
                 Locale.ROOT,
                 "Rounds: %d. Members: %d. YCSB ran on %,d records with %d clients, for %s s per workload. %s",
@@ -172,17 +169,18 @@ public final class PerformanceCheck implements Check {
                         ? "These are too few rounds to tell a difference from noise."
                         : "Each figure is the median, followed by the lowest and the highest run. The order of the servers rotates, and the baseline"
                                 + " runs twice in each round. A difference is labelled only if it exceeds the largest one between two runs of the baseline.");
-        return section(summary, List.copyOf(failures.values()), new BaselineReport(comparison), profiles);
+        return section(summary, List.copyOf(failures.values()), results);
     }
 
-    private Section section(String summary, List<Section.Failure> failures, BaselineReport figures, Profiles profiles) {
+    private Section section(String summary, List<Section.Failure> failures, Comparison results) {
+        BaselineReport figures = new BaselineReport(results);
         List<Table> tables = new ArrayList<>(List.of(figures.measurements()));
-        tables.addAll(new ProfileTables(profiles).tables());
+        tables.addAll(new ProfileTables(results).tables());
         List<String> findings = new ArrayList<>(new Findings(
-                        profiles, (workload, server) -> figures.differenceBeyondNoise(workload, server, Figure.RATE))
+                        results, (workload, server) -> figures.differenceBeyondNoise(workload, server, Figure.RATE))
                 .sentences());
-        findings.addAll(ycsb().findings(profiles));
-        return new Section(summary, List.of(), failures, tables, findings, TimeChart.of(profiles));
+        findings.addAll(ycsb().findings(results));
+        return new Section(summary, List.of(), failures, tables, findings, TimeChart.of(results));
     }
 
     private Section.Failure failure(Subject subject, String situation, RuntimeException failure) {

@@ -4,6 +4,7 @@ import static io.kvorum.benchmarks.performance.Numbers.text;
 
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.result.Comparison;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +13,11 @@ import java.util.stream.Stream;
 /** A candidate beside the baseline, in one workload. Times are in µs per operation. */
 record ProfileDifference(String workload, Profile baseline, Profile candidate) {
     /** One for each workload that both servers completed. */
-    static List<ProfileDifference> of(Profiles profiles, String candidate) {
-        return profiles.workloads().stream()
-                .flatMap(workload -> profiles
-                        .total(workload, profiles.servers().get(0))
-                        .flatMap(baseline -> profiles.total(workload, candidate)
+    static List<ProfileDifference> of(Comparison results, String candidate) {
+        return results.workloads().stream()
+                .flatMap(workload -> results
+                        .totalProfile(workload, results.servers().get(0))
+                        .flatMap(baseline -> results.totalProfile(workload, candidate)
                                 .map(own -> new ProfileDifference(workload, baseline, own)))
                         .stream())
                 .toList();

@@ -4,18 +4,20 @@ import static io.kvorum.benchmarks.performance.Numbers.text;
 
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.result.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** The report's tables of profiles. A cell's text is the figure of all runs together, and its rounds are those of each run. */
-final class ProfileTables {
+record ProfileTables(Comparison results) {
     private static final String NOT_MEASURED = "not measured";
 
     private record Column(String heading, ToDoubleBiFunction<Profile, Method> figure) {}
@@ -27,43 +29,35 @@ final class ProfileTables {
             new Column("µs/call", Profile::microsPerCall),
             new Column("µs/op", Profile::micros));
 
-    private final Profiles profiles;
-
-    ProfileTables(Profiles profiles) {
-        this.profiles = profiles;
-    }
-
     List<Table> tables() {
         List<Table> tables = new ArrayList<>(List.of(differences(), caches()));
-        profiles.workloads().forEach(workload -> tables.add(calls(workload)));
+        results.profiledWorkloads().forEach(workload -> tables.add(calls(workload)));
         return tables;
     }
 
     private Table differences() {
-        List<List<Cell>> rows = new ArrayList<>();
-        for (String candidate : profiles.servers().subList(1, profiles.servers().size())) {
-            for (ProfileDifference difference : ProfileDifference.of(profiles, candidate)) {
+        Table table = Table.of(
+                "Differences from the baseline",
+                "workload",
+                "server",
+                "elapsed µs/op",
+                "CPU µs/op",
+                "method that contributes most",
+                "its µs/op");
+        for (String candidate : results.others()) {
+            for (ProfileDifference difference : ProfileDifference.of(results, candidate)) {
                 Optional<Method> cause = difference.cause();
-                rows.add(Table.row(
+                table.add(
                         difference.workload(),
                         candidate,
                         signed(difference.elapsed()),
                         signed(difference.candidate().cpuMicros()
                                 - difference.baseline().cpuMicros()),
                         cause.map(Method::title).orElse(difference.hasCalls() ? "none" : NOT_MEASURED),
-                        cause.map(method -> signed(difference.in(method))).orElse("")));
+                        cause.map(method -> signed(difference.in(method))).orElse(""));
             }
         }
-        return new Table(
-                "Differences from the baseline",
-                List.of(
-                        "workload",
-                        "server",
-                        "elapsed µs/op",
-                        "CPU µs/op",
-                        "method that contributes most",
-                        "its µs/op"),
-                rows);
+        return table;
     }
 
     private static String signed(double value) {
@@ -71,61 +65,55 @@ final class ProfileTables {
     }
 
     private Table caches() {
-        List<String> headings = new ArrayList<>(List.of("workload", "figure"));
-        headings.addAll(profiles.servers());
-        List<List<Cell>> rows = new ArrayList<>();
-        for (String workload : profiles.workloads()) {
-            rows.add(row(
-                    workload,
+        Table table = Table.of("Caches", "workload", "figure", results.servers());
+        for (String workload : results.profiledWorkloads()) {
+            BiConsumer<String, Function<String, Cell>> row = (figure, cell) ->
+                    table.add(workload, figure, results.servers().stream().map(cell));
+            row.accept(
                     "reads that reached the storage %",
-                    server -> fromMetrics(workload, server, Profile::storageReadPercent)));
-            rows.add(row(
-                    workload,
+                    server -> fromMetrics(workload, server, Profile::storageReadPercent));
+            row.accept(
                     "entries for followers that were read from the log %",
-                    server -> cell(workload, server, Profile::logReadPercent)));
-            rows.add(row(
-                    workload,
+                    server -> cell(workload, server, Profile::logReadPercent));
+            row.accept(
                     "bytes read from disk/op",
-                    server -> cell(workload, server, run -> run.used().diskReadBytes() / run.operations())));
+                    server -> cell(workload, server, run -> run.used().diskReadBytes() / run.operations()));
         }
-        rows.removeIf(row -> row.stream().skip(2).allMatch(cell -> cell.text().isEmpty()));
-        return new Table("Caches", headings, rows);
-    }
-
-    private List<Cell> row(String workload, String figure, Function<String, Cell> cellOfServer) {
-        return Stream.concat(
-                        Table.row(workload, figure).stream(),
-                        profiles.servers().stream().map(cellOfServer))
-                .toList();
+        table.rows()
+                .removeIf(
+                        row -> row.stream().skip(2).allMatch(cell -> cell.text().isEmpty()));
+        return table;
     }
 
     private Table calls(String workload) {
-        List<String> headings = new ArrayList<>(List.of("method", "server"));
-        COLUMNS.forEach(column -> headings.add(column.heading()));
-        List<List<Cell>> rows = new ArrayList<>();
-        for (Method method : profiles.methods(workload)) {
-            for (String server : profiles.servers()) {
-                List<Cell> row = new ArrayList<>(Table.row(method.title(), server));
-                COLUMNS.forEach(column -> row.add(
-                        fromMetrics(workload, server, run -> column.figure().applyAsDouble(run, method))));
-                rows.add(row);
+        Table table = Table.of(
+                "Calls in " + workload, "method", "server", COLUMNS.stream().map(Column::heading));
+        Stream<Method> called = results.totalProfiles(workload).flatMap(profile -> profile.methods().stream());
+        for (Method method : called.distinct().sorted().toList()) {
+            for (String server : results.servers()) {
+                table.add(
+                        method.title(),
+                        server,
+                        COLUMNS.stream()
+                                .map(column -> fromMetrics(
+                                        workload, server, run -> column.figure().applyAsDouble(run, method))));
             }
         }
-        return new Table("Calls in " + workload, headings, rows, true);
+        return new Table(table.title(), table.headings(), table.rows(), true);
     }
 
     private Cell fromMetrics(String workload, String server, ToDoubleFunction<Profile> figure) {
-        return profiles.total(workload, server).filter(Profile::hasCalls).isPresent()
+        return results.totalProfile(workload, server).filter(Profile::hasCalls).isPresent()
                 ? cell(workload, server, figure)
                 : Cell.of(NOT_MEASURED);
     }
 
     private Cell cell(String workload, String server, ToDoubleFunction<Profile> figure) {
         return new Cell(
-                profiles.total(workload, server)
+                results.totalProfile(workload, server)
                         .map(total -> text(figure.applyAsDouble(total)))
                         .orElse(NOT_MEASURED),
-                profiles.runs(workload, server).stream()
+                results.profiles(workload, server).stream()
                         .mapToDouble(figure)
                         .filter(Double::isFinite)
                         .sorted()

@@ -2,14 +2,12 @@ package io.kvorum.benchmarks.performance;
 
 import static io.kvorum.benchmarks.performance.Numbers.text;
 
-import com.google.common.html.HtmlEscapers;
-import com.google.errorprone.annotations.FormatMethod;
-import io.kvorum.benchmarks.plot.LineCharts;
+import io.kvorum.benchmarks.plot.Markup;
 import io.kvorum.benchmarks.profile.Method.Group;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.report.model.Section;
+import io.kvorum.benchmarks.result.Comparison;
 import java.util.List;
-import java.util.Locale;
 
 /** Draws the time per operation as a stacked bar for each workload and server. */
 final class TimeChart {
@@ -31,56 +29,55 @@ final class TimeChart {
     private static final int LINE = 22;
     private static final int LEGEND_COLUMNS = 4;
 
-    private final Profiles profiles;
-    private final StringBuilder body = new StringBuilder();
+    private final Comparison results;
+    private final Markup svg = new Markup();
     private int y;
 
-    private TimeChart(Profiles profiles) {
-        this.profiles = profiles;
+    private TimeChart(Comparison results) {
+        this.results = results;
     }
 
     /** Empty if no call was measured. */
-    static List<Section.Chart> of(Profiles profiles) {
-        return profiles.workloads().stream()
-                        .allMatch(workload -> profiles.methods(workload).isEmpty())
+    static List<Section.Chart> of(Comparison results) {
+        return results.workloads().stream()
+                        .flatMap(results::totalProfiles)
+                        .allMatch(profile -> profile.methods().isEmpty())
                 ? List.of()
-                : List.of(new Section.Chart("Where a request's time goes", CAPTION, new TimeChart(profiles).draw()));
+                : List.of(new Section.Chart("Where a request's time goes", CAPTION, new TimeChart(results).draw()));
     }
 
     private String draw() {
         GROUPS.forEach(group -> legend(GROUPS.indexOf(group), group.title, colour(group)));
         legend(GROUPS.size(), OUTSIDE, OUTSIDE_COLOUR);
         y = (GROUPS.size() / LEGEND_COLUMNS + 1) * LINE;
-        profiles.workloads().forEach(this::workload);
-        return "<svg xmlns='http://www.w3.org/2000/svg' width='" + WIDTH + "' height='" + y + "' font-size='13'>\n"
-                + body + "</svg>";
+        results.profiledWorkloads().forEach(this::workload);
+        return svg.figure(WIDTH, y);
     }
 
     private void legend(int position, String title, String colour) {
         int left = position % LEGEND_COLUMNS * (WIDTH / LEGEND_COLUMNS);
         int top = position / LEGEND_COLUMNS * LINE;
-        add("<rect x='%d' y='%d' width='12' height='12' fill='%s'/>", left, top, colour);
-        add("<text x='%d' y='%d'>%s</text>", left + 17, top + 11, title);
+        svg.add("<rect x='%d' y='%d' width='12' height='12' fill='%s'/>", left, top, colour);
+        svg.add("<text x='%d' y='%d'>%s</text>", left + 17, top + 11, title);
     }
 
     private void workload(String workload) {
-        double longest = profiles.servers().stream()
-                .flatMap(server -> profiles.total(workload, server).stream())
+        double longest = results.totalProfiles(workload)
                 .mapToDouble(profile -> Math.max(
                         profile.micros(Group.BACKGROUND),
                         AWAITED.stream().mapToDouble(profile::micros).sum() + profile.microsOutsideCalls()))
                 .max()
                 .orElseThrow();
-        add("<text y='%d' font-weight='600'>%s</text>", y + 16, escape(workload));
+        svg.add("<text y='%d' font-weight='600'>%s</text>", y + 16, workload);
         y += LINE;
-        for (String server : profiles.servers()) {
-            profiles.total(workload, server).ifPresent(profile -> server(server, profile, BAR_WIDTH / longest));
+        for (String server : results.servers()) {
+            results.totalProfile(workload, server).ifPresent(profile -> server(server, profile, BAR_WIDTH / longest));
         }
     }
 
     /** @param scale pixels per µs */
     private void server(String server, Profile profile, double scale) {
-        add("<text x='%d' y='%d' text-anchor='end'>%s</text>", LEFT - 8, y + 12, escape(server));
+        svg.add("<text x='%d' y='%d' text-anchor='end'>%s</text>", LEFT - 8, y + 12, server);
         if (profile.hasCalls()) {
             double x = LEFT;
             for (Group group : AWAITED) {
@@ -90,10 +87,10 @@ final class TimeChart {
             Group background = Group.BACKGROUND;
             bar(LEFT, y + 15, 4, profile.micros(background), scale, background.title, colour(background));
         } else {
-            add("<text x='%d' y='%d'>calls not measured</text>", LEFT, y + 12);
+            svg.add("<text x='%d' y='%d'>calls not measured</text>", LEFT, y + 12);
         }
-        add("<rect x='%.1f' y='%d' width='2' height='18'/>", LEFT + profile.elapsedMicros() * scale - 1, y - 2);
-        add(
+        svg.add("<rect x='%.1f' y='%d' width='2' height='18'/>", LEFT + profile.elapsedMicros() * scale - 1, y - 2);
+        svg.add(
                 "<text x='%d' y='%d'>%s µs elapsed, %s µs CPU</text>",
                 LEFT + BAR_WIDTH + 12, y + 12, text(profile.elapsedMicros()), text(profile.cpuMicros()));
         y += LINE;
@@ -102,7 +99,7 @@ final class TimeChart {
     /** Returns the width. */
     private double bar(double left, int top, int height, double micros, double scale, String title, String colour) {
         if (micros > 0) {
-            add(
+            svg.add(
                     "<rect x='%.1f' y='%d' width='%.1f' height='%d' fill='%s'><title>%s: %s µs</title></rect>",
                     left, top, micros * scale, height, colour, title, text(micros));
         }
@@ -110,15 +107,6 @@ final class TimeChart {
     }
 
     private static String colour(Group group) {
-        return LineCharts.colour(GROUPS.indexOf(group));
-    }
-
-    private static String escape(String name) {
-        return HtmlEscapers.htmlEscaper().escape(name);
-    }
-
-    @FormatMethod
-    private void add(String format, Object... arguments) {
-        body.append(String.format(Locale.ROOT, format, arguments)).append('\n');
+        return Markup.colour(GROUPS.indexOf(group));
     }
 }

@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.performance;
 
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.DiskShares;
@@ -127,10 +128,10 @@ final class YcsbTrial implements Trial {
     }
 
     /** For each server that measured it, how much of the read-only workload its row cache hid from the storage. */
-    List<String> findings(Profiles profiles) {
+    List<String> findings(Comparison results) {
         List<String> shares = new ArrayList<>();
-        for (String server : profiles.servers()) {
-            profiles.total("YCSB C", server)
+        for (String server : results.servers()) {
+            results.totalProfile("YCSB C", server)
                     .filter(profile -> Double.isFinite(profile.storageReadPercent()))
                     .ifPresent(profile -> shares.add(String.format(
                             Locale.ROOT,

@@ -7,8 +7,7 @@ import java.util.Locale;
 
 /** Draws an SVG image of charts over time, with one line per server. */
 public final class LineCharts {
-    private static final List<String> COLOURS =
-            List.of("#2f6f9f", "#b3541e", "#4d8a3d", "#7a5aa6", "#a07a00", "#5b6770");
+
     private static final int COLUMNS = 2;
     private static final int CELL_WIDTH = 460;
     private static final int CELL_HEIGHT = 200;
@@ -18,14 +17,8 @@ public final class LineCharts {
     private static final int WIDTH = 370;
     private static final int HEIGHT = 135;
 
-    private static final String STYLE = """
-            <style>
-              text { fill: #1f2933; font: 12px system-ui, sans-serif }
-              .title { font-weight: 600; font-size: 13px }
-              line { stroke: #9aa5b1; stroke-opacity: 0.5 }
-              polyline { fill: none; stroke-width: 1.6; stroke-linejoin: round }
-              @media (prefers-color-scheme: dark) { text { fill: #e4e7eb } }
-            </style>""";
+    private static final String STYLE =
+            "line { stroke: #9aa5b1; stroke-opacity: 0.5 } polyline { fill: none; stroke-width: 1.6; stroke-linejoin: round }";
 
     /** A value at a time. */
     public record Point(double seconds, double value) {}
@@ -33,7 +26,7 @@ public final class LineCharts {
     /** A chart, with its lines in the order of the servers. It is left out if it has no points. */
     public record Chart(String title, List<List<Point>> lines) {}
 
-    private final StringBuilder body = new StringBuilder();
+    private final Markup svg = new Markup();
 
     private LineCharts() {}
 
@@ -45,24 +38,23 @@ public final class LineCharts {
         int x = LEFT;
         for (int i = 0; i < servers.size(); i++) {
             String server = servers.get(i);
-            add("<rect x='%d' y='16' width='18' height='4' fill='%s'/>", x, colour(i));
-            add("<text x='%d' y='22' class='title'>%s</text>", x + 24, server);
+            svg.add("<rect x='%d' y='16' width='18' height='4' fill='%s'/>", x, Markup.colour(i));
+            svg.add("<text x='%d' y='22' class='title'>%s</text>", x + 24, server);
             x += 50 + 8 * server.length();
         }
         int charts = 0;
         for (Chart chart : all) {
             if (chart.lines().stream().anyMatch(line -> !line.isEmpty())) {
-                add(
+                svg.add(
                         "<g transform='translate(%d %d)'>",
                         charts % COLUMNS * CELL_WIDTH + LEFT, charts / COLUMNS * CELL_HEIGHT + LEGEND_HEIGHT + TOP);
                 chart(chart.title(), chart.lines());
-                add("</g>");
+                svg.add("</g>");
                 charts++;
             }
         }
         int height = LEGEND_HEIGHT + (charts + COLUMNS - 1) / COLUMNS * CELL_HEIGHT;
-        return "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 " + COLUMNS * CELL_WIDTH + " " + height + "'>\n"
-                + STYLE + "\n" + body + "</svg>\n";
+        return svg.image(COLUMNS * CELL_WIDTH, height, STYLE);
     }
 
     private void chart(String title, List<List<Point>> lines) {
@@ -72,14 +64,14 @@ public final class LineCharts {
                 Math.max(1, all.stream().mapToDouble(Point::value).max().orElseThrow());
         double step = tickStep(largest);
         double top = Math.ceil(largest / step) * step;
-        add("<text y='-12' class='title'>%s</text>", title);
+        svg.add("<text y='-12' class='title'>%s</text>", title);
         for (double tick = 0; tick <= top; tick += step) {
             double y = HEIGHT * (1 - tick / top);
-            add("<line x2='%d' y1='%.1f' y2='%.1f'/>", WIDTH, y, y);
-            add("<text x='-6' y='%.1f' text-anchor='end'>%,.0f</text>", y + 4, tick);
+            svg.add("<line x2='%d' y1='%.1f' y2='%.1f'/>", WIDTH, y, y);
+            svg.add("<text x='-6' y='%.1f' text-anchor='end'>%,.0f</text>", y + 4, tick);
         }
         for (double tick = 0; tick <= duration; tick += tickStep(duration)) {
-            add(
+            svg.add(
                     "<text x='%.1f' y='%d' text-anchor='middle'>%,.0f s</text>",
                     WIDTH * tick / duration, HEIGHT + 17, tick);
         }
@@ -91,7 +83,7 @@ public final class LineCharts {
                             WIDTH * point.seconds() / duration,
                             HEIGHT * (1 - point.value() / top)))
                     .collect(joining(" "));
-            add("<polyline stroke='%s' points='%s'/>", colour(i), points);
+            svg.add("<polyline stroke='%s' points='%s'/>", Markup.colour(i), points);
         }
     }
 
@@ -104,15 +96,5 @@ public final class LineCharts {
                 }
             }
         }
-    }
-
-    /** The colour of a server in all plots, by its position. */
-    public static String colour(int server) {
-        return COLOURS.get(server % COLOURS.size());
-    }
-
-    @SuppressWarnings("AnnotateFormatMethod") // The annotation's library is not a dependency.
-    private void add(String format, Object... arguments) {
-        body.append(String.format(Locale.ROOT, format, arguments)).append('\n');
     }
 }

@@ -6,12 +6,12 @@ import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.WatchDriver;
 import io.kvorum.benchmarks.load.Workload;
+import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** The program behind {@code benchmarks/replicas}. Each replica gets the same reads and watchers, however many replicas there are. */
@@ -83,9 +83,8 @@ public final class MeasureReplicas {
                 }
             }
         }
-        System.out.println(
-                "| workload | replicas | operations/s | failed | CPU µs/op | statements/s | database CPU ms/s |");
-        System.out.println("|---|---|---|---|---|---|---|");
+        Table table = Table.of(
+                "", "workload", "replicas", "operations/s", "failed", "CPU µs/op", "statements/s", "database CPU ms/s");
         for (int replicas = REPLICAS; replicas > 0; replicas /= 2) {
             for (int i = replicas; i < REPLICAS; i++) {
                 server.members().get(i).stop();
@@ -96,21 +95,24 @@ public final class MeasureReplicas {
             try (LoadConnections connections = new LoadConnections(addresses, CONNECTIONS)) {
                 for (Row row : ROWS) {
                     Measurement measured = row.load().run(connections, pids, seconds);
-                    String figures = String.format(
-                            Locale.ROOT,
-                            "%.0f | %d | %.1f",
-                            measured.rate(),
-                            measured.failures(),
-                            measured.cpuMicroseconds());
+
                     Database.Load after = settled(database);
-                    print(row.name(), replicas, figures, before, after, seconds);
+                    table.add(
+                            row.name(),
+                            replicas,
+                            Table.number(measured.rate(), 0),
+                            measured.failures(),
+                            Table.number(measured.cpuMicroseconds(), 1),
+                            rates(before, after, seconds));
                     before = after;
                 }
             }
             TimeUnit.MILLISECONDS.sleep((long) (1000 * seconds));
             Database.Load after = database.load();
-            print("idle", replicas, " | | ", before, after, (after.nanoseconds() - before.nanoseconds()) / 1e9);
+            double idleSeconds = (after.nanoseconds() - before.nanoseconds()) / 1e9;
+            table.add("idle", replicas, "", "", "", rates(before, after, idleSeconds));
         }
+        System.out.print(table.markdown());
     }
 
     /** A backend reports its statistics at most once a second, at the end of a statement. */
@@ -119,15 +121,9 @@ public final class MeasureReplicas {
         return database.load();
     }
 
-    private static void print(
-            String workload, int replicas, String figures, Database.Load before, Database.Load after, double seconds) {
-        System.out.printf(
-                Locale.ROOT,
-                "| %s | %d | %s | %.0f | %.0f |%n",
-                workload,
-                replicas,
-                figures,
-                (after.statements() - before.statements()) / seconds,
-                1000 * (after.cpuSeconds() - before.cpuSeconds()) / seconds);
+    private static List<String> rates(Database.Load before, Database.Load after, double seconds) {
+        return List.of(
+                Table.number((after.statements() - before.statements()) / seconds, 0),
+                Table.number(1000 * (after.cpuSeconds() - before.cpuSeconds()) / seconds, 0));
     }
 }

@@ -50,7 +50,7 @@ record RulesCheck(Project project) implements Check {
                 .flatMap(test -> test.rules().stream())
                 .map(RulesCheck::prefix)
                 .collect(Collectors.toSet());
-        List<List<Table.Cell>> rows = new ArrayList<>();
+        Table table = Table.of("Rules", "rule", "requirement", "tests");
         List<String> untested = new ArrayList<>();
         List<String> partlyTested = new ArrayList<>();
         for (String line : Resources.text("rules.txt").lines().toList()) {
@@ -60,7 +60,7 @@ record RulesCheck(Project project) implements Check {
                 List<TestResult> ofRule = tests.stream()
                         .filter(test -> test.rules().contains(rule))
                         .toList();
-                rows.add(Table.row(rule, fields[1], results(ofRule)));
+                table.add(rule, fields[1], results(ofRule));
                 if (with(Status.SKIPPED, ofRule).size() == ofRule.size()) {
                     untested.add(rule);
                 } else if (!with(Status.SKIPPED, ofRule).isEmpty()) {
@@ -69,17 +69,14 @@ record RulesCheck(Project project) implements Check {
             }
         }
 
-        List<List<Table.Cell>> skipped = with(Status.SKIPPED, tests).stream()
-                .map(test -> Table.row(test.method(), test.skipReason()))
-                .toList();
+        Table skipped = Table.of("Skipped tests", "test", "reason");
+        with(Status.SKIPPED, tests).forEach(test -> skipped.add(test.method(), test.skipReason()));
         return new Section(
                 "Tests: " + results(tests) + "." + listed("Rules that were not tested", untested)
                         + listed("Rules with skipped tests", partlyTested) + settings,
                 gaps,
                 failures,
-                List.of(
-                        new Table("Rules", List.of("rule", "requirement", "tests"), rows),
-                        new Table("Skipped tests", List.of("test", "reason"), skipped)));
+                List.of(table, skipped));
     }
 
     private static String describe(TestResult test) {

@@ -53,10 +53,10 @@ record SimulationCheck(Project project, Options options) implements Check {
         List<Gap> gaps = new ArrayList<>();
         List<Failure> failures = new ArrayList<>();
         List<TestResult> runs = new ArrayList<>();
-        List<List<Table.Cell>> rows = new ArrayList<>();
+        Table table = Table.of("Seeds", "test", "passed", "failed");
         for (SimulatedConsensus consensus : SimulatedConsensus.of(project, subject, gaps)) {
             Coverage coverage = new Coverage();
-            Optional<Failure> fuzzed = fuzz(consensus, subject, runs, rows, gaps, progress);
+            Optional<Failure> fuzzed = fuzz(consensus, subject, runs, table, gaps, progress);
             fuzzed.or(() -> simulate(consensus, subject, runs, coverage, progress))
                     .ifPresent(failures::add);
             if (failures.isEmpty() && options.seeds >= CONCLUSIVE_SEEDS) {
@@ -79,7 +79,7 @@ record SimulationCheck(Project project, Options options) implements Check {
         }
         for (String test : runs.stream().map(TestResult::selector).distinct().toList()) {
             List<String> passed = seeds(runs, test, Status.PASSED);
-            rows.add(Table.row(test, String.join(" ", passed), String.join(" ", seeds(runs, test, Status.FAILED))));
+            table.add(test, String.join(" ", passed), String.join(" ", seeds(runs, test, Status.FAILED)));
             if (failures.isEmpty() && !passed.isEmpty() && passed.size() < CONCLUSIVE_SEEDS) {
                 gaps.add(new Gap(
                         "Too few seeds: " + test + " ran " + passed.size() + ", and a verdict needs " + CONCLUSIVE_SEEDS
@@ -91,7 +91,7 @@ record SimulationCheck(Project project, Options options) implements Check {
                 (runs.size() - failures.size()) + " of " + runs.size() + " simulated runs passed.",
                 gaps,
                 failures,
-                List.of(new Table("Seeds", List.of("test", "passed", "failed"), rows)));
+                List.of(table));
     }
 
     /** Does nothing for a consensus that does not use the replication library. Fewer seeds of the cluster shorten this search too. */
@@ -99,7 +99,7 @@ record SimulationCheck(Project project, Options options) implements Check {
             SimulatedConsensus consensus,
             Subject subject,
             List<TestResult> runs,
-            List<List<Table.Cell>> rows,
+            Table table,
             List<Gap> gaps,
             Consumer<String> progress) {
         Optional<ProtocolFuzzer> fuzzer = consensus.fuzzer();
@@ -112,7 +112,7 @@ record SimulationCheck(Project project, Options options) implements Check {
         ProtocolFuzzer.Result result = fuzzer.get().search(options.firstSeed, seeds);
         long last = options.firstSeed + result.seeds() - 1;
         if (result.failure().isEmpty()) {
-            rows.add(Table.row(name, options.firstSeed + "-" + last, ""));
+            table.add(name, options.firstSeed + "-" + last, "");
             addMissed("fuzzer", result.coverage(), gaps);
         } else {
             runs.add(new TestResult(name, "", "" + last, Status.FAILED, "", ""));

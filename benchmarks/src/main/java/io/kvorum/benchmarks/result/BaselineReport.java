@@ -22,16 +22,17 @@ public final class BaselineReport {
     }
 
     public String table() {
-        return table(this::difference).markdown(" --- ");
+        return table("", List.of(Figure.values()), this::difference).markdown(" --- ");
     }
 
     /** Labels only the differences that exceed the noise. The baseline should have been measured twice in each round. */
     public Table measurements() {
-        return table(this::differenceBeyondNoise);
+        return table("Measurements", List.of(Figure.values()), this::differenceBeyondNoise);
     }
 
-    private Table table(Comparison.CellText difference) {
-        return comparison.byFigure(comparison::shownWithRange, other -> other + " vs. " + baseline, difference);
+    private Table table(String title, List<Figure> figures, Comparison.CellText difference) {
+        return comparison.byFigure(
+                title, figures, comparison::shownWithRange, other -> other + " vs. " + baseline, difference);
     }
 
     /** The noise is the largest ratio between two runs of the baseline. The two servers' closest runs must differ by more. */

@@ -1,36 +1,43 @@
 package io.kvorum.benchmarks.result;
 
-import io.kvorum.benchmarks.load.Measurement;
-import java.util.ArrayList;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.math.Quantiles;
+import io.kvorum.benchmarks.profile.Profile;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Results of several servers in several rounds, as medians and ratios. */
+/** The results of several servers in several rounds. The first server is the baseline. */
 public final class Comparison {
     private static final List<Figure> COLUMNS =
             List.of(Figure.RATE, Figure.P50, Figure.P99, Figure.P999, Figure.CPU, Figure.RESIDENT, Figure.FAILURES);
     private static final List<Figure> COMPARED = List.of(Figure.RATE, Figure.P99, Figure.CPU);
 
-    interface CellText {
+    /** The text of a cell in a table of figures. */
+    public interface CellText {
         String of(String workload, String server, Figure figure);
     }
 
     private final List<String> servers;
-    private final Map<String, Map<String, List<Map<Figure, Double>>>> results = new LinkedHashMap<>();
+    private final Map<String, ListMultimap<String, Trial.Result>> results = new LinkedHashMap<>();
 
-    /** @param servers the first one is compared with each of the others */
     public Comparison(List<String> servers) {
         this.servers = List.copyOf(servers);
     }
 
-    /** The first one is compared with each of the others. */
     public List<String> servers() {
         return servers;
+    }
+
+    /** All servers but the baseline. */
+    public List<String> others() {
+        return servers.subList(1, servers.size());
     }
 
     /** In the order in which they were measured. */
@@ -38,17 +45,44 @@ public final class Comparison {
         return List.copyOf(results.keySet());
     }
 
-    public void add(String workload, String server, Measurement measurement) {
-        add(workload, server, Figure.of(measurement));
+    /** Those of them that have profiles. */
+    public List<String> profiledWorkloads() {
+        return workloads().stream()
+                .filter(workload -> totalProfiles(workload).findAny().isPresent())
+                .toList();
     }
 
     public void add(String workload, String server, Map<Figure, Double> figures) {
-        results.computeIfAbsent(workload, name -> new LinkedHashMap<>())
-                .computeIfAbsent(server, name -> new ArrayList<>())
-                .add(figures);
+        add(server, new Trial.Result(workload, figures));
     }
 
-    /** The median over the rounds, of failures the sum; empty if the server did not do the workload. */
+    public void add(String server, Trial.Result result) {
+        results.computeIfAbsent(result.workload(), first -> LinkedListMultimap.create())
+                .put(server, result);
+    }
+
+    private Stream<Trial.Result> results(String workload, String server) {
+        return Stream.ofNullable(results.get(workload)).flatMap(byServer -> byServer.get(server).stream());
+    }
+
+    /** The profile of each round that has one. */
+    public List<Profile> profiles(String workload, String server) {
+        return results(workload, server)
+                .flatMap(result -> result.profile().stream())
+                .toList();
+    }
+
+    /** The profiles of all rounds as one. Their medians would not add up, and would hide a call that most rounds do not make. */
+    public Optional<Profile> totalProfile(String workload, String server) {
+        return profiles(workload, server).stream().reduce(Profile::plus);
+    }
+
+    /** The total profile of each server that has one. */
+    public Stream<Profile> totalProfiles(String workload) {
+        return servers.stream().flatMap(server -> totalProfile(workload, server).stream());
+    }
+
+    /** The median of the rounds, or the sum for failures; empty if it was not measured. */
     public OptionalDouble figure(String workload, String server, Figure figure) {
         List<Double> rounds = rounds(workload, server, figure);
         if (rounds.isEmpty()) {
@@ -56,15 +90,14 @@ public final class Comparison {
         }
         return OptionalDouble.of(
                 figure == Figure.FAILURES
-                        ? rounds.stream().mapToDouble(Double::doubleValue).sum()
-                        : median(rounds, Double::doubleValue));
+                        ? rounds.stream().reduce(0.0, Double::sum)
+                        : Quantiles.median().compute(rounds));
     }
 
     /** The figure of each round, in ascending order. */
     public List<Double> rounds(String workload, String server, Figure figure) {
-        return results.getOrDefault(workload, Map.of()).getOrDefault(server, List.of()).stream()
-                .filter(figures -> figures.containsKey(figure))
-                .map(figures -> figures.get(figure))
+        return results(workload, server)
+                .flatMap(result -> Stream.ofNullable(result.figures().get(figure)))
                 .sorted()
                 .toList();
     }
@@ -72,14 +105,14 @@ public final class Comparison {
     /** The median, followed by the lowest and the highest round if they differ. */
     public String shownWithRange(String workload, String server, Figure figure) {
         List<String> rounds = rounds(workload, server, figure).stream()
-                .map(value -> shown(OptionalDouble.of(value), figure.decimals()))
+                .map(figure::format)
                 .distinct()
                 .toList();
         String range = rounds.size() < 2 ? "" : " (" + rounds.get(0) + " to " + rounds.get(rounds.size() - 1) + ")";
         return shown(workload, server, figure) + range;
     }
 
-    /** The first server's figure divided by another one's; empty if one of them has none, or it is the first itself. */
+    /** The baseline's figure divided by another server's; empty if one of them has none, and for the baseline itself. */
     public OptionalDouble ratio(String workload, String other, Figure figure) {
         OptionalDouble own = figure(workload, servers.get(0), figure);
         OptionalDouble compared = figure(workload, other, figure);
@@ -90,80 +123,81 @@ public final class Comparison {
 
     /** A table in Markdown of runs under load: one line per workload and server. */
     public String table() {
-        List<String> headings = new ArrayList<>(List.of("workload", "server"));
-        COLUMNS.forEach(figure -> headings.add(figure.title()));
-        headings.addAll(List.of("stolen, others", "rate ×", "p99 ×", "CPU ×"));
-        List<List<Table.Cell>> rows = new ArrayList<>();
-        results.forEach((workload, byServer) -> byServer.keySet().forEach(server -> {
-            List<String> cells = new ArrayList<>(List.of(workload, server));
-            COLUMNS.forEach(figure -> cells.add(shown(workload, server, figure)));
-            cells.add(shown(workload, server, Figure.STOLEN) + ", " + shown(workload, server, Figure.OTHERS) + " %");
-            COMPARED.forEach(figure -> cells.add(shown(ratio(workload, server, figure), 2)));
-            rows.add(Table.row(cells.toArray()));
-        }));
-        return new Table("Measurements", headings, rows).markdown();
+        Table table = Table.of(
+                "",
+                "workload",
+                "server",
+                COLUMNS.stream().map(Figure::title),
+                "stolen, others",
+                "rate ×",
+                "p99 ×",
+                "CPU ×");
+        results.forEach((workload, byServer) -> byServer.keySet()
+                .forEach(server -> table.add(
+                        workload,
+                        server,
+                        COLUMNS.stream().map(figure -> shown(workload, server, figure)),
+                        shown(workload, server, Figure.STOLEN) + ", " + shown(workload, server, Figure.OTHERS) + " %",
+                        COMPARED.stream().map(figure -> shownRatio(workload, server, figure)))));
+        return table.markdown();
     }
 
     /** A table in Markdown with a line for each figure and a column for each server. */
     public String figures() {
-        CellText ratios =
-                (workload, other, figure) -> figure.isComparable() ? shown(ratio(workload, other, figure), 2) : "";
-        return byFigure(this::shown, other -> "× " + other, ratios).markdown();
+        return byFigure("", List.of(Figure.values()), this::shown, other -> "× " + other, this::shownRatio)
+                .markdown();
     }
 
     /** A row for each measured figure, with a column for each server, and then one that relates each other server to the first. */
-    Table byFigure(CellText value, UnaryOperator<String> relationHeading, CellText relation) {
-        List<String> others = servers.subList(1, servers.size());
-        List<String> headings = new ArrayList<>(List.of("workload", "figure"));
-        headings.addAll(servers);
-        others.forEach(other -> headings.add(relationHeading.apply(other)));
-        List<List<Table.Cell>> rows = new ArrayList<>();
+    Table byFigure(
+            String title,
+            List<Figure> figures,
+            CellText value,
+            UnaryOperator<String> relationHeading,
+            CellText relation) {
+        Table table =
+                Table.of(title, "workload", "figure", servers, others().stream().map(relationHeading));
         for (String workload : workloads()) {
-            for (Figure figure : Figure.values()) {
-                if (servers.stream()
-                        .anyMatch(server -> figure(workload, server, figure).isPresent())) {
-                    List<Table.Cell> cells = new ArrayList<>(Table.row(workload, figure.title()));
-                    for (String server : servers) {
-                        cells.add(new Table.Cell(value.of(workload, server, figure), rounds(workload, server, figure)));
-                    }
-                    others.forEach(other -> cells.add(Table.Cell.of(relation.of(workload, other, figure))));
-                    rows.add(cells);
+            for (Figure figure : figures) {
+                List<Table.Cell> cells = servers.stream()
+                        .map(server ->
+                                new Table.Cell(value.of(workload, server, figure), rounds(workload, server, figure)))
+                        .toList();
+                if (cells.stream().anyMatch(cell -> !cell.rounds().isEmpty())) {
+                    table.add(
+                            workload,
+                            figure.title(),
+                            cells,
+                            others().stream().map(other -> relation.of(workload, other, figure)));
                 }
             }
         }
-        return new Table("Measurements", headings, rows);
+        return table;
     }
 
     /** For each server that did both workloads, what is left of its rate in the second one. */
     public String kept(String before, String after) {
         StringBuilder text = new StringBuilder();
         for (String server : servers) {
-            OptionalDouble first = figure(before, server, Figure.RATE);
-            OptionalDouble second = figure(after, server, Figure.RATE);
-            if (first.isPresent() && second.isPresent()) {
-                text.append(String.format(
-                        Locale.ROOT,
-                        "%s: rate of %s is %.2f × that of %s%n",
-                        server,
-                        after,
-                        second.getAsDouble() / first.getAsDouble(),
-                        before));
-            }
+            figure(before, server, Figure.RATE)
+                    .ifPresent(first -> figure(after, server, Figure.RATE)
+                            .ifPresent(second -> text.append("%s: rate of %s is %s × that of %s%n"
+                                    .formatted(server, after, Table.number(second / first, 2), before))));
         }
         return text.toString();
     }
 
     private String shown(String workload, String server, Figure figure) {
-        return shown(figure(workload, server, figure), figure.decimals());
+        OptionalDouble value = figure(workload, server, figure);
+        return value.isEmpty() ? "" : figure.format(value.getAsDouble());
     }
 
-    public static String shown(OptionalDouble value, int decimals) {
-        return value.isEmpty() ? "" : String.format(Locale.ROOT, "%,." + decimals + "f", value.getAsDouble());
+    private String shownRatio(String workload, String other, Figure figure) {
+        OptionalDouble ratio = ratio(workload, other, figure);
+        return ratio.isEmpty() || !figure.isComparable() ? "" : Table.number(ratio.getAsDouble(), 2);
     }
 
     public static <T> double median(List<T> measured, ToDoubleFunction<T> figure) {
-        double[] sorted = measured.stream().mapToDouble(figure).sorted().toArray();
-        int middle = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+        return Quantiles.median().compute(measured.stream().mapToDouble(figure).toArray());
     }
 }

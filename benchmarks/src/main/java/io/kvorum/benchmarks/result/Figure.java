@@ -55,8 +55,8 @@ public enum Figure {
         return title;
     }
 
-    public int decimals() {
-        return decimals;
+    public String format(double value) {
+        return Table.number(value, decimals);
     }
 
     /** Whether one server's figure divided by another's says something of them. */

@@ -1,6 +1,8 @@
 package io.kvorum.benchmarks.result;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -25,9 +27,28 @@ public record Table(String title, List<String> headings, List<List<Cell>> rows, 
         }
     }
 
-    /** A row without measurements. */
-    public static List<Cell> row(Object... texts) {
-        return Stream.of(texts).map(Cell::of).toList();
+    /** An empty table, to which {@link #add} appends rows. The headings are given as for {@link #row}. */
+    public static Table of(String title, Object... headings) {
+        return new Table(title, row(headings).stream().map(Cell::text).toList(), new ArrayList<>());
+    }
+
+    public void add(Object... cells) {
+        rows.add(row(cells));
+    }
+
+    /** A row of cells and texts. A list or a stream stands for its elements. */
+    public static List<Cell> row(Object... cells) {
+        return Stream.of(cells)
+                .flatMap(cell -> cell instanceof List<?> list
+                        ? list.stream()
+                        : cell instanceof Stream<?> stream ? stream : Stream.of(cell))
+                .map(cell -> cell instanceof Cell complete ? complete : Cell.of(cell))
+                .toList();
+    }
+
+    /** A number with thousands separators. */
+    public static String number(double value, int decimals) {
+        return String.format(Locale.ROOT, "%,." + decimals + "f", value);
     }
 
     /** The table in Markdown, without its title. */

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A server of this comparison, of one or more members, on loopback ports and directories of its own. */
-public final class MeasuredServer implements Closeable {
+public final class MeasuredServer implements Named, Closeable {
     private static final long ANSWER_SECONDS_MAX = 300;
     private static final long PROBE_MILLIS = 10;
 
@@ -51,6 +51,7 @@ public final class MeasuredServer implements Closeable {
         members.forEach(MeasuredMember::start);
     }
 
+    @Override
     public String name() {
         return name;
     }

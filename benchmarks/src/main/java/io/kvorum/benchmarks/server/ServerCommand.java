@@ -25,11 +25,12 @@ import java.util.stream.Stream;
  * @param members how many
  * @param words clients speak TLS if the client URL in it begins with {@code https}; {@code {port}}, {@code {peer}} and
  *     {@code {dir}} stand for what a member is to use, {@code {name}} for its name and {@code {cluster}} for names and peer
- *     URLs of all
+ *     URLs of all; {@code {spare}} is a further free port
  * @param environment variables that the members get besides those of this program
  * @param root where the members' directories are made
  */
-public record ServerCommand(String name, int members, List<String> words, Map<String, String> environment, Path root) {
+public record ServerCommand(String name, int members, List<String> words, Map<String, String> environment, Path root)
+        implements Named {
     /** The flags that both etcd and Kvorum need to run as a member, with a quota of 100 GiB. */
     private static final String MEMBER_FLAGS = "--name={name} --data-dir={dir} --initial-cluster={cluster}"
             + " --listen-client-urls=http://127.0.0.1:{port} --advertise-client-urls=http://127.0.0.1:{port}"
@@ -70,8 +71,17 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
 
     /** The same with words before and after the command. */
     public ServerCommand between(List<String> before, List<String> after) {
-        List<String> all = Stream.of(before, words, after).flatMap(List::stream).toList();
-        return new ServerCommand(name, members, all, environment, root);
+        return withWords(Stream.of(before, words, after).flatMap(List::stream).toList());
+    }
+
+    /** The same with a text replaced in each word. */
+    public ServerCommand replacing(String text, String replacement) {
+        return withWords(
+                words.stream().map(word -> word.replace(text, replacement)).toList());
+    }
+
+    private ServerCommand withWords(List<String> others) {
+        return new ServerCommand(name, members, others, environment, root);
     }
 
     /** The same with further arguments. */
@@ -106,7 +116,7 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
     public MeasuredServer create() {
         try {
             Path directory = Files.createTempDirectory(Files.createDirectories(root), name.replace(' ', '-') + "-");
-            List<Integer> ports = freePorts(2 * members);
+            List<Integer> ports = freePorts(3 * members);
             String peerScheme =
                     words.stream().anyMatch(word -> word.contains("https://127.0.0.1:{peer}")) ? "https" : "http";
             String cluster = IntStream.range(0, members)
@@ -117,10 +127,12 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
             for (int i = 0; i < members; i++) {
                 int port = ports.get(i);
                 String peer = "" + ports.get(members + i);
+                String spare = "" + ports.get(2 * members + i);
                 String member = "m" + i;
                 List<String> filled = words.stream()
                         .map(word -> word.replace("{port}", "" + port)
                                 .replace("{peer}", peer)
+                                .replace("{spare}", spare)
                                 .replace("{name}", member)
                                 .replace("{cluster}", cluster)
                                 .replace("{dir}", directory.resolve(member).toString()))

@@ -67,9 +67,8 @@ final class EtcdBenchmarkTest {
         assumeTrue(Files.isExecutable(program), "needs -Dkvorum.etcd37 with etcd's benchmark in the same folder");
         ServerCommand server = new ServerCommand("etcd", 1, ServerCommand.memberWords(List.of(etcd), ""), directory);
         Trial trial = new FirstMinutes(
-                new EtcdBenchmark(program.toString(), 100),
-                List.of(Scenario.KEEP_ALIVES, Scenario.WATCHES, Scenario.CLUSTER_TLS),
-                0.005);
+                new EtcdBenchmark(program.toString(), 100, 0.005),
+                List.of(Scenario.KEEP_ALIVES, Scenario.WATCHES, Scenario.CLUSTER_TLS));
 
         assertThat(trial.measure(server, new PrintWriter(new StringWriter())))
                 .hasSize(3)
@@ -90,9 +89,8 @@ final class EtcdBenchmarkTest {
         assumeTrue(Files.isExecutable(program), "needs -Dkvorum.etcd37 with etcd's benchmark in the same folder");
         ServerCommand server = new ServerCommand("etcd", 1, ServerCommand.memberWords(List.of(etcd), ""), directory);
         SettledClusters clusters = new SettledClusters(
-                new EtcdBenchmark(program.toString(), 100),
+                new EtcdBenchmark(program.toString(), 100, 0.004),
                 EnumSet.complementOf(EnumSet.of(SettledClusters.Selectable.NEAR_READS)),
-                0.004,
                 new PrintWriter(new StringWriter()));
 
         Comparison comparison = clusters.run(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kvorum.benchmarks.compare.FirstMinutes.Scenario;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
+import io.kvorum.benchmarks.result.Rounds;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.ServerCommand;
 import java.io.PrintWriter;
@@ -24,8 +25,7 @@ final class TrialTest {
 
     private Comparison run(Trial trial, int members) throws Exception {
         ServerCommand fake = new ServerCommand("fake", members, FakeMember.command(), directory);
-        Comparison comparison =
-                new TrialRounds(List.of(trial), List.of(fake), new PrintWriter(new StringWriter())).run(1);
+        Comparison comparison = Rounds.ofTrials(List.of(trial), List.of(fake), 1, new PrintWriter(new StringWriter()));
         try (var left = Files.list(directory)) {
             assertThat(left).as("directories of ended servers").isEmpty();
         }
@@ -121,7 +121,7 @@ final class TrialTest {
         // The fake member supports neither watches nor TLS.
         List<Scenario> scenarios =
                 List.copyOf(EnumSet.complementOf(EnumSet.of(Scenario.WATCHES, Scenario.CLUSTER_TLS)));
-        Comparison comparison = run(new FirstMinutes(new LoadGenerator.BuiltIn(100), scenarios, 0.001), 1);
+        Comparison comparison = run(new FirstMinutes(new LoadGenerator.BuiltIn(100, 0.001), scenarios), 1);
         assertThat(Goal.of(1, 25))
                 .filteredOn(goal -> comparison.workloads().contains(goal.workload()))
                 .hasSize(8)

@@ -18,7 +18,10 @@ final class ReportTest {
         kvorum.put(Metric.RESIDENT, 300);
         kvorum.put(Metric.LONGEST_PAUSE, 201);
         etcd.addProblem("the server exited");
-        assertThat(new Report(List.of(etcd, kvorum)).table()).isEqualTo("""
+        assertThat(new Report(List.of(etcd, kvorum), false).table())
+                .contains("| | etcd | kvorum |\n", "| 1,000 (2.00 ×) |\n", "| 201 |\n")
+                .doesNotContain("target", "missed");
+        assertThat(new Report(List.of(etcd, kvorum), true).table()).isEqualTo("""
                 | | etcd | kvorum | target |
                 |---|---|---|---|
                 | pod updates/s | 500 | 1,000 (2.00 ×, met) | ≥ 2 × |
@@ -38,7 +41,7 @@ final class ReportTest {
         Counters end = new Counters(10_000_000_000L, 0, 0, 9_000, 0, 450, new Compactor.Totals(1, 2, 1_000), usage, 0);
         RunResult result = new RunResult("kvorum");
         end.summarize(start, result);
-        assertThat(new Report(List.of(result)).table())
+        assertThat(new Report(List.of(result), true).table())
                 .contains("| writes/s during compactions | 500 |")
                 .contains("| writes/s outside compactions | 1,000 |")
                 .contains("| write rate lost to compactions, % | 10.0 ")
@@ -54,6 +57,6 @@ final class ReportTest {
         assertThat(TimePlots.svg(List.of(result)))
                 .contains(Series.DISK.title(), "points='185.0,67.5 370.0,0.0'")
                 .doesNotContain(Series.RESIDENT.title());
-        assertThat(new Report(List.of(result)).csv()).endsWith("\nkvorum,updates,2.0,,,,,,100.0,,\n");
+        assertThat(new Report(List.of(result), true).csv()).endsWith("\nkvorum,updates,2.0,,,,,,100.0,,\n");
     }
 }

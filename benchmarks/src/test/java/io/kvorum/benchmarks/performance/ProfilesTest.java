@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.within;
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Table;
+import io.kvorum.benchmarks.result.Trial;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +51,7 @@ final class ProfilesTest {
     private static final Profile BASELINE = profile(1, 0, Map.of());
     private static final Profile UNMEASURED = new Profile(5_000, 1, new ServerCounters(Map.of(), 1, 0));
 
-    private final Profiles profiles = new Profiles(List.of("default", "mine"));
+    private final Comparison profiles = new Comparison(List.of("default", "mine"));
 
     /** @param delays further seconds in the storage's methods */
     private static Profile profile(double seconds, double diskReadBytes, Map<String, Double> delays) {
@@ -58,8 +62,8 @@ final class ProfilesTest {
     }
 
     private void add(String workload, Profile mine) {
-        profiles.add(workload, "default", BASELINE);
-        profiles.add(workload, "mine", mine);
+        profiles.add("default", new Trial.Result(workload, Map.of(Figure.FAILURES, 0.0), Optional.of(BASELINE)));
+        profiles.add("mine", new Trial.Result(workload, Map.of(Figure.FAILURES, 0.0), Optional.of(mine)));
     }
 
     private List<String> findings() {
@@ -167,7 +171,8 @@ final class ProfilesTest {
     @Test
     void aServerWithoutMetricsLeavesANamedGap() {
         add("A", UNMEASURED);
-        profiles.add("only the baseline", "default", BASELINE);
+        profiles.add(
+                "default", new Trial.Result("only the baseline", Map.of(Figure.FAILURES, 0.0), Optional.of(BASELINE)));
 
         assertThat(findings().get(0)).contains("200 µs per operation").doesNotContain("method");
         assertThat(findings().get(1)).startsWith("The calls and caches of mine were not measured");

@@ -34,9 +34,9 @@ final class ComparisonTest {
     void ratiosAreTheFirstServersFigureByTheOtherOnes() {
         Comparison comparison = new Comparison(List.of("kvorum", "etcd"));
         for (double rate : new double[] {2_900, 3_000, 9_000}) {
-            comparison.add("put", "kvorum", measured(rate, 10, 30, 0));
+            comparison.add("put", "kvorum", Figure.of(measured(rate, 10, 30, 0)));
         }
-        comparison.add("put", "etcd", measured(2_000, 20, 60, 2));
+        comparison.add("put", "etcd", Figure.of(measured(2_000, 20, 60, 2)));
         assertThat(comparison.table().lines().skip(2))
                 .satisfiesExactly(
                         kvorum -> assertThat(kvorum)
@@ -50,7 +50,7 @@ final class ComparisonTest {
     @Test
     void aServerThatAloneDidAWorkloadHasNoRatio() {
         Comparison comparison = new Comparison(List.of("kvorum", "empty call"));
-        comparison.add("put", "empty call", measured(59_000, 1, 12, 0));
+        comparison.add("put", "empty call", Figure.of(measured(59_000, 1, 12, 0)));
         assertThat(comparison.table().lines().skip(2))
                 .singleElement()
                 .satisfies(line -> assertThat(line).endsWith("|  |  |  |"));
@@ -59,10 +59,10 @@ final class ComparisonTest {
     @Test
     void howAServerKeepsItsRateIsOneFigurePerServer() {
         Comparison comparison = new Comparison(List.of("kvorum", "etcd"));
-        comparison.add("before", "kvorum", measured(10_000, 1, 1, 0));
-        comparison.add("after", "kvorum", measured(9_000, 1, 1, 0));
-        comparison.add("before", "etcd", measured(10_000, 1, 1, 0));
-        comparison.add("after", "etcd", measured(6_800, 1, 1, 0));
+        comparison.add("before", "kvorum", Figure.of(measured(10_000, 1, 1, 0)));
+        comparison.add("after", "kvorum", Figure.of(measured(9_000, 1, 1, 0)));
+        comparison.add("before", "etcd", Figure.of(measured(10_000, 1, 1, 0)));
+        comparison.add("after", "etcd", Figure.of(measured(6_800, 1, 1, 0)));
         assertThat(comparison.kept("before", "after"))
                 .isEqualTo("kvorum: rate of after is 0.90 × that of before\n"
                         + "etcd: rate of after is 0.68 × that of before\n");

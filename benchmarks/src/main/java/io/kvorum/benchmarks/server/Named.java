@@ -1,0 +1,6 @@
+package io.kvorum.benchmarks.server;
+
+/** A server, running or not, with the name under which its results appear. */
+public interface Named {
+    String name();
+}

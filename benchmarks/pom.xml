@@ -127,6 +127,19 @@
       <artifactId>kvorum-simulation</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- For PeerProxy, which needs only the JDK -->
+    <dependency>
+      <groupId>io.kvorum</groupId>
+      <artifactId>kvorum-testing</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -201,6 +214,18 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- The CA and the proxy for benchmarks/compare -->
+          <execution>
+            <id>test-kit</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>kvorum-tck,kvorum-testing</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-import static io.kvorum.benchmarks.result.Figure.mebibytes;
 
 import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.result.Figure;
@@ -8,7 +7,6 @@ import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.usage.ProcessUsage;
-import io.kvorum.benchmarks.usage.ResidentMemory;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +38,7 @@ record ColdStart(String name, long keys, long firstPuts, long idleSeconds) imple
             double answered = (System.nanoTime() - begun) / 1e9;
             double cpu = ProcessUsage.cpuSeconds(server.pids());
             TimeUnit.SECONDS.sleep(idleSeconds);
-            ResidentMemory idle = ResidentMemory.of(server.pids());
+            double idle = Figure.residentMebibytes(server.pids());
             Map<Figure, Double> figures = Figure.of(
                     server.drive(Workload.puts(1000, 100, keys), firstPuts, 600),
                     Figure.RATE,
@@ -52,7 +50,7 @@ record ColdStart(String name, long keys, long firstPuts, long idleSeconds) imple
                     Figure.OTHERS);
             figures.put(Figure.FIRST_PUT, answered);
             figures.put(Figure.FIRST_PUT_CPU, cpu);
-            figures.put(Figure.IDLE, mebibytes(idle.bytes()));
+            figures.put(Figure.IDLE, idle);
             return List.of(new Result(name(), figures));
         }
     }

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-import static io.kvorum.benchmarks.result.Figure.mebibytes;
 
 import io.kvorum.benchmarks.load.Driver;
 import io.kvorum.benchmarks.load.LoadConnections;
@@ -9,11 +8,8 @@ import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
-import io.kvorum.benchmarks.usage.ResidentMemory;
 import java.io.PrintWriter;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Memory of a server that has just started, after many puts to the same keys, and with many keys. */
@@ -38,7 +34,7 @@ final class Footprint implements Trial {
         Result afterPuts;
         try (MeasuredServer server = command.start()) {
             TimeUnit.SECONDS.sleep(IDLE_SECONDS);
-            idle = memory(IDLE, server);
+            idle = new Result(IDLE, Figure.memory(server.pids()));
             afterPuts = after(AFTER_PUTS, server, Workload.puts(1000, 100, 100_000), 400_000);
         }
         // Another start, so that the keys of one figure are not in the other.
@@ -51,16 +47,7 @@ final class Footprint implements Trial {
             throws InterruptedException {
         try (LoadConnections connections = server.connect(puts.connections())) {
             new Driver(connections, server.pids()).closedLoop(puts, count, LOAD_SECONDS_MAX);
-            return memory(workload, server);
+            return new Result(workload, Figure.memory(server.pids()));
         }
-    }
-
-    private static Result memory(String workload, MeasuredServer server) {
-        ResidentMemory memory = ResidentMemory.of(server.pids());
-        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-        figures.put(Figure.RESIDENT, mebibytes(memory.bytes()));
-        figures.put(Figure.ANONYMOUS, mebibytes(memory.anonymousBytes()));
-        figures.put(Figure.FILE_BACKED, mebibytes(memory.fileBytes()));
-        return new Result(workload, figures);
     }
 }

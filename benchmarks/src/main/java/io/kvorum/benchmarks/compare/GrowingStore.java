@@ -10,10 +10,8 @@ import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
-import io.kvorum.benchmarks.usage.ResidentMemory;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -94,10 +92,7 @@ record GrowingStore(List<Long> sizes, double seconds) implements Trial {
     }
 
     private Map<Figure, Double> measureMember(MeasuredServer server) throws InterruptedException {
-        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-        ResidentMemory memory = ResidentMemory.of(server.pids());
-        figures.put(Figure.RESIDENT, mebibytes(memory.bytes()));
-        figures.put(Figure.ANONYMOUS, mebibytes(memory.anonymousBytes()));
+        Map<Figure, Double> figures = Figure.memory(server.pids());
         figures.put(Figure.DISK, mebibytes(server.diskBytes()));
         for (int i = 0; i < RESTARTS; i++) {
             write(server);
@@ -120,7 +115,7 @@ record GrowingStore(List<Long> sizes, double seconds) implements Trial {
         Map<Figure, Double> figures =
                 figuresOf(server.drive(puts, Long.MAX_VALUE, SCATTERED_DURATION_FACTOR * seconds));
         figures.put(Figure.RECOVERY, server.secondsToRestart(true));
-        figures.put(Figure.RESIDENT, mebibytes(ResidentMemory.of(server.pids()).bytes()));
+        figures.put(Figure.RESIDENT, Figure.residentMebibytes(server.pids()));
         return figures;
     }
 }

@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.compare;
 
-import static io.kvorum.benchmarks.result.Figure.mebibytes;
 
 import io.kvorum.benchmarks.http.Waiting;
 import io.kvorum.benchmarks.http.WaitingClients;
@@ -11,7 +10,6 @@ import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
 import io.kvorum.benchmarks.usage.ProcessUsage;
-import io.kvorum.benchmarks.usage.ResidentMemory;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -37,17 +35,11 @@ record Waiters(int waitersPerKind) implements Trial {
                 v2.open();
                 gateway.open();
                 double seconds = (System.nanoTime() - begun) / 1e9;
-                double resident = mebibytes(ResidentMemory.of(server.pids()).bytes());
+                double resident = Figure.residentMebibytes(server.pids());
+                Map<Figure, Double> waiting =
+                        Map.of(Figure.WAITING, 2.0 * count, Figure.ACCEPTED, seconds, Figure.RESIDENT, resident);
                 return List.of(
-                        new Result(
-                                name(),
-                                Map.of(
-                                        Figure.WAITING,
-                                        2.0 * count,
-                                        Figure.ACCEPTED,
-                                        seconds,
-                                        Figure.RESIDENT,
-                                        resident)),
+                        new Result(name(), waiting),
                         new Result("waiters, v2", events(v2.wake(server.pids()))),
                         new Result("waiters, gateway", events(gateway.wake(server.pids()))));
             }

@@ -11,23 +11,13 @@ import java.util.List;
 
 /** Measures each kind of call on a freshly started server, without warm-up. */
 record YoungServer(String name, List<SteadyWorkload> workloads, double seconds) implements Trial {
-    private static final List<String> KINDS = List.of("put1", "put300", "get1000", "txn1000", "keepalive", "watch1000");
+    static final List<String> KINDS = List.of("put1", "put300", "get1000", "txn1000", "keepalive", "watch1000");
 
-    static YoungServer ofEachKind(long keys, double seconds) {
-        return of("young", KINDS, keys, seconds);
-    }
-
-    static YoungServer ofOneCaller(long keys, double seconds) {
-        return of("young-put1", List.of("put1"), keys, seconds);
-    }
-
-    private static YoungServer of(String name, List<String> kinds, long keys, double seconds) {
-        return new YoungServer(
-                name,
-                SteadyWorkload.all(keys, 0, false).stream()
-                        .filter(workload -> kinds.contains(workload.name()))
-                        .toList(),
-                seconds);
+    static YoungServer of(String name, List<String> kinds, long keys, double seconds) {
+        List<SteadyWorkload> chosen = SteadyWorkload.all(keys, 0, false).stream()
+                .filter(workload -> kinds.contains(workload.name()))
+                .toList();
+        return new YoungServer(name, chosen, seconds);
     }
 
     /** The name of a workload's row in the report. */

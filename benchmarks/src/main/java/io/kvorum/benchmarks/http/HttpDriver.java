@@ -32,8 +32,8 @@ public record HttpDriver(ClientAddress address, List<Long> serverPids) {
             all.add(new Client(connections, requests));
         }
         Recording recording = new Recording(serverPids);
-        long deadline = recording.begun() + (long) (seconds * 1e9);
-        return ClosedLoop.run(all, recording, n -> n < clients || System.nanoTime() < deadline);
+
+        return ClosedLoop.run(all, recording, recording.during(seconds).or(n -> n < clients));
     }
 
     private static final class Client extends ClosedLoop.Connection {

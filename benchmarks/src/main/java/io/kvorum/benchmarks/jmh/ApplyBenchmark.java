@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.Compare;
 import io.kvorum.api.etcdserverpb.RequestOp;
 import io.kvorum.api.etcdserverpb.TxnRequest;
+import io.kvorum.benchmarks.load.Workload;
 import io.kvorum.benchmarks.server.StorageParts;
 import io.kvorum.state.EntryObserver;
 import io.kvorum.state.ReplicatedState;
@@ -35,7 +36,7 @@ public class ApplyBenchmark extends Microbenchmark {
     public void fill() {
         batch = new EntryBatch();
         state = new ReplicatedState(
-                StorageParts.open("memory", new InlineRuntime(Path.of(".")), ReplicatedState.keyspaces()),
+                StorageParts.open("memory", new InlineRuntime(Path.of(".")).node, ReplicatedState.keyspaces()),
                 StateContext.alone());
         batch.fill(keys, this::apply);
         next = keys;
@@ -86,7 +87,6 @@ public class ApplyBenchmark extends Microbenchmark {
     }
 
     private ByteString existing() {
-        long mixed = ++next * 0x9E3779B97F4A7C15L;
-        return EntryBatch.key((mixed >>> 1) % keys);
+        return EntryBatch.key(Workload.mix(++next) % keys);
     }
 }

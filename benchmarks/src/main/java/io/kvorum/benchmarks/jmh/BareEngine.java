@@ -46,8 +46,8 @@ final class BareEngine {
                         new Reconfiguration(true, 1),
                         Authentication.DEFAULT,
                         Upkeep.DEFAULT),
-                runtime,
-                StorageParts.open("memory", runtime, Engine.keyspaces()),
+                runtime.node,
+                StorageParts.open("memory", runtime.node, Engine.keyspaces()),
                 SnapshotLoading.BUFFERED,
                 new NoPeers());
         engine.start(new CommittedAtOnce(SELF, batch::index));

@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.jmh;
 
+import com.google.common.base.Preconditions;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kvorum.benchmarks.server.StorageParts;
@@ -49,11 +50,11 @@ public class StorageBenchmark extends Microbenchmark {
     public void fill() throws IOException {
         directory = Files.createTempDirectory("kvorum-storage-benchmark-");
         runtime = new InlineRuntime(directory);
-        writer = runtime.lane("apply", 16);
+        writer = runtime.node.lane("apply", 16);
         byte[] bytes = new byte[EntryBatch.VALUE_BYTES];
         random.nextBytes(bytes);
         value = Bytes.wrap(bytes);
-        backend = StorageParts.open(storage, runtime, List.of(ROWS));
+        backend = StorageParts.open(storage, runtime.node, List.of(ROWS));
         next = 0;
         while (next < rows) {
             apply();
@@ -88,10 +89,7 @@ public class StorageBenchmark extends Microbenchmark {
     @Benchmark
     public Bytes get() {
         Bytes found = backend.get(ROWS, key(random.nextInt(rows)));
-        if (found == null) {
-            throw new IllegalStateException("a stored row is missing");
-        }
-        return found;
+        return Preconditions.checkNotNull(found, "a stored row is missing");
     }
 
     /** A walk over 1,000 rows, or all if there are fewer. */
@@ -111,9 +109,7 @@ public class StorageBenchmark extends Microbenchmark {
     private void flush() {
         boolean[] done = new boolean[1];
         runtime.run(writer, () -> backend.flush().whenComplete((nothing, failure) -> done[0] = failure == null));
-        if (!done[0]) {
-            throw new IllegalStateException("a flush did not succeed");
-        }
+        Preconditions.checkState(done[0], "a flush did not succeed");
     }
 
     private static Bytes key(long number) {

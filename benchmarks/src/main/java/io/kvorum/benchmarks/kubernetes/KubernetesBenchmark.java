@@ -111,10 +111,12 @@ final class KubernetesBenchmark implements Callable<Integer> {
         List<RunResult> results = new ArrayList<>();
         if (!endpoints.connection.urls().isEmpty()) {
             RunResult result = new RunResult("cluster");
+            results.add(result);
             attempt(results, result, () -> measureRunningCluster(result));
         }
         for (ServerCommand command : servers.commands(configurations, 1)) {
             RunResult result = new RunResult(command.name());
+            results.add(result);
             attempt(results, result, () -> measure(command, result));
         }
         if (catchUpMebibytes > 0) {
@@ -145,9 +147,7 @@ final class KubernetesBenchmark implements Callable<Integer> {
     /** A server that fails does not keep the others from being measured. The files are written after every step. */
     private void attempt(List<RunResult> results, RunResult result, Step step)
             throws IOException, InterruptedException {
-        if (!results.contains(result)) {
-            results.add(result);
-        }
+
         try {
             step.run();
         } catch (RuntimeException | IOException failure) {

@@ -5,19 +5,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was measured on one server. A run that fails keeps the figures that it had until then. */
-final class RunResult {
-    private final String server;
-    private final Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-    private final List<Sample> samples = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
-
+/**
+ * What was measured on one server, added as the run proceeds. A run that fails keeps the figures that it had until then.
+ *
+ * @param problems failed checks, and errors that ended a run
+ */
+record RunResult(String server, Map<Metric, Double> figures, List<Sample> samples, List<String> problems) {
     RunResult(String server) {
-        this.server = server;
-    }
-
-    String server() {
-        return server;
+        this(server, new EnumMap<>(Metric.class), new ArrayList<>(), new ArrayList<>());
     }
 
     void put(Metric metric, double value) {
@@ -33,10 +28,6 @@ final class RunResult {
         samples.add(sample);
     }
 
-    List<Sample> samples() {
-        return List.copyOf(samples);
-    }
-
     List<Sample> updateSamples() {
         return samples.stream()
                 .filter(sample -> sample.phase() == Sample.Phase.UPDATES)
@@ -45,10 +36,5 @@ final class RunResult {
 
     void addProblem(String problem) {
         problems.add(problem);
-    }
-
-    /** Failed checks, and errors that ended a run. */
-    List<String> problems() {
-        return List.copyOf(problems);
     }
 }

@@ -21,15 +21,15 @@ final class RunningCluster implements Target, AutoCloseable {
     private final long initialBytes;
     private final long limitBytes;
     private long roomBytes;
-    private long lastLoginNanos = System.nanoTime();
+    private long lastLoginNanos;
 
     /** @throws IllegalStateException if the initial data would not fit */
     RunningCluster(RunningClusterOptions options, Scenario scenario) {
         this.options = options;
         prefix = options.prefix + UUID.randomUUID() + "/";
-        client = options.connect();
+        client = new StoreClient(options.connection.builders());
         try {
-            options.logIn(client);
+            logIn();
             StatusResponse status = client.on(StoreClient.Connection.CONTROL).status();
             initialBytes = size(status);
             long quota = status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : options.quotaBytes;
@@ -62,8 +62,7 @@ final class RunningCluster implements Target, AutoCloseable {
     @Override
     public Usage observe(long dataBytes) {
         if (System.nanoTime() - lastLoginNanos > LOGIN_INTERVAL_NANOS) {
-            options.logIn(client);
-            lastLoginNanos = System.nanoTime();
+            logIn();
         }
         StatusResponse status = client.on(StoreClient.Connection.CONTROL).status();
         // A store that compresses may report a smaller size than the one that counts toward its quota.
@@ -75,6 +74,11 @@ final class RunningCluster implements Target, AutoCloseable {
     @Override
     public long writeBudget() {
         return roomBytes / 2;
+    }
+
+    private void logIn() {
+        options.connection.login().ifPresent(login -> client.logIn(login.getName(), login.getPassword()));
+        lastLoginNanos = System.nanoTime();
     }
 
     private static long size(StatusResponse status) {

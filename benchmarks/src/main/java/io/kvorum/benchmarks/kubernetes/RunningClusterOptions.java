@@ -25,14 +25,4 @@ final class RunningClusterOptions {
             names = "--quota-bytes",
             description = "The cluster's quota, if its status does not report one (default: ${DEFAULT-VALUE}).")
     long quotaBytes = 2L << 30;
-
-    /** Spreads the connections over the endpoints. */
-    StoreClient connect() {
-        return new StoreClient(connection.builders());
-    }
-
-    /** Does nothing without {@code --user}. */
-    void logIn(StoreClient client) {
-        connection.login().ifPresent(login -> client.logIn(login.getName(), login.getPassword()));
-    }
 }

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.kubernetes;
 
 import com.google.common.base.Preconditions;
+import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.server.MeasuredMember;
 import io.kvorum.benchmarks.server.MeasuredServer;
 import io.kvorum.benchmarks.server.ServerCommand;
@@ -41,7 +42,7 @@ final class StartedServer implements Target, AutoCloseable {
             throw failure;
         }
         member = server.members().get(0);
-        client = StoreClient.onLoopback(member.address().port());
+        client = new StoreClient(connection -> LoadConnections.builder(member.address()));
     }
 
     MeasuredServer processes() {

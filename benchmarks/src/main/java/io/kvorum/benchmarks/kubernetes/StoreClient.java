@@ -38,11 +38,6 @@ final class StoreClient implements AutoCloseable {
         connections = new LoadConnections(CONNECTIONS.size(), builders);
     }
 
-    static StoreClient onLoopback(int port) {
-        return new StoreClient(
-                i -> NettyChannelBuilder.forTarget("dns:///127.0.0.1:" + port).usePlaintext());
-    }
-
     /** Whether the status indicates an overloaded or temporarily unavailable store. */
     static boolean isTransient(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE

@@ -1,5 +1,6 @@
 package io.kvorum.benchmarks.kubernetes;
 
+import com.google.common.collect.Lists;
 import io.kvorum.benchmarks.plot.LineCharts;
 import io.kvorum.benchmarks.plot.LineCharts.Chart;
 import io.kvorum.benchmarks.plot.LineCharts.Point;
@@ -27,10 +28,8 @@ final class TimePlots {
         List<Sample> samples = result.updateSamples().stream()
                 .filter(sample -> Double.isFinite(sample.value(series)))
                 .toList();
-        int group = samples.size() / POINTS_MAX + 1;
         List<Point> points = new ArrayList<>();
-        for (int from = 0; from < samples.size(); from += group) {
-            List<Sample> part = samples.subList(from, Math.min(samples.size(), from + group));
+        for (List<Sample> part : Lists.partition(samples, samples.size() / POINTS_MAX + 1)) {
             double mean = part.stream()
                     .mapToDouble(sample -> sample.value(series))
                     .average()

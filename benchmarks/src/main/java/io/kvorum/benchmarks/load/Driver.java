@@ -20,8 +20,7 @@ public record Driver(LoadConnections connections, List<Long> serverPids) {
     /** Keeps all clients busy until {@code operations} calls are done or {@code seconds} are over. */
     public Measurement closedLoop(Workload workload, long operations, double seconds) throws InterruptedException {
         Recording recording = new Recording(serverPids);
-        long deadline = recording.begun() + (long) (seconds * 1e9);
-        return closedLoop(workload, n -> n < operations && System.nanoTime() < deadline, recording);
+        return closedLoop(workload, recording.during(seconds).and(n -> n < operations), recording);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.grpc.ClientCall;
 import io.kvorum.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.kvorum.benchmarks.load.ClosedLoop.Outcome;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /** Clients that each keep a lease alive on a stream of their own, and renew it again as soon as they have the response. */
@@ -17,9 +18,9 @@ public record KeepAliveDriver(LoadConnections connections, List<Long> serverPids
                 .mapToObj(client -> new Renewals(connections.of(client)))
                 .toList();
         Recording recording = new Recording(serverPids);
-        long deadline = recording.begun() + (long) (seconds * 1e9);
-        Measurement measured =
-                ClosedLoop.run(streams, recording, n -> n < clients || n < renewals && System.nanoTime() < deadline);
+        LongPredicate continues =
+                recording.during(seconds).and(n -> n < renewals).or(n -> n < clients);
+        Measurement measured = ClosedLoop.run(streams, recording, continues);
         streams.forEach(stream -> stream.call.halfClose());
         return measured;
     }

@@ -73,7 +73,7 @@ public final class LoadConnections implements AutoCloseable {
                 i -> NettyChannelBuilder.forTarget(target).usePlaintext().defaultServiceConfig(service));
     }
 
-    private static NettyChannelBuilder builder(ClientAddress address) {
+    public static NettyChannelBuilder builder(ClientAddress address) {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), address.port()));
         if (!address.tls()) {

@@ -3,6 +3,7 @@ package io.kvorum.benchmarks.load;
 import io.kvorum.benchmarks.usage.UsageMeter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.HdrHistogram.Histogram;
 
 /** Takes down what becomes of the operations of one run, from its creation on; from any thread. */
@@ -24,6 +25,11 @@ public final class Recording {
     /** When it began, as {@link System#nanoTime} tells. */
     public long begun() {
         return begun;
+    }
+
+    /** A condition on operations that holds for so long after the beginning. */
+    public LongPredicate during(double seconds) {
+        return number -> System.nanoTime() - begun < seconds * 1e9;
     }
 
     /**

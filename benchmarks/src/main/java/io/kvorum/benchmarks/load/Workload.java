@@ -65,11 +65,7 @@ public record Workload(
 
     /** Ranges over the keys that {@link #rangeFill} has stored. */
     public static Workload ranges(int clients, int connections) {
-        byte[] request = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(RANGE_PREFIX))
-                .setRangeEnd(ByteString.copyFromUtf8("r0"))
-                .build()
-                .toByteArray();
+        byte[] request = BlockingClient.keysUnder(RANGE_PREFIX).build().toByteArray();
         return new Workload(RawCalls.RANGE, n -> request, clients, connections);
     }
 

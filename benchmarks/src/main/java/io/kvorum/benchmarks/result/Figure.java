@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.result;
 
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.server.DiskShares;
+import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,24 @@ public enum Figure {
     /** The disk space of the storage and of the log. */
     public static Map<Figure, Double> of(DiskShares disk) {
         return Map.of(STORAGE_DISK, mebibytes(disk.storageBytes()), LOG_DISK, mebibytes(disk.logBytes()));
+    }
+
+    /** The resident memory of some processes. Only Linux divides it into private memory and mapped files. */
+    public static Map<Figure, Double> memory(List<Long> pids) {
+        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+        double resident = residentMebibytes(pids);
+        figures.put(RESIDENT, resident);
+        if (ProcessUsage.HAS_PROC) {
+            double anonymous = mebibytes(
+                    pids.stream().mapToLong(ProcessUsage::anonymousBytes).sum());
+            figures.put(ANONYMOUS, anonymous);
+            figures.put(FILE_BACKED, Math.max(0, resident - anonymous));
+        }
+        return figures;
+    }
+
+    public static double residentMebibytes(List<Long> pids) {
+        return mebibytes(pids.stream().mapToLong(ProcessUsage::residentBytes).sum());
     }
 
     public static double mebibytes(long bytes) {

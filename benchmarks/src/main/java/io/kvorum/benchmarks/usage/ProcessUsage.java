@@ -53,10 +53,9 @@ public final class ProcessUsage {
         return number(read(pid, "io"), "read_bytes:");
     }
 
-    /** Resident memory by what is behind it; the kernel walks all pages for it. */
-    static ResidentMemory memory(long pid) {
-        String pages = read(pid, "smaps_rollup");
-        return new ResidentMemory(1024 * number(pages, "Rss:"), 1024 * number(pages, "Anonymous:"));
+    /** Resident bytes without a file behind them, such as heaps and stacks. The system can reclaim the others. Needs {@link #HAS_PROC}. */
+    public static long anonymousBytes(long pid) {
+        return 1024 * number(read(pid, "status"), "RssAnon:");
     }
 
     /** How many files, connections among them, a process may have open. */

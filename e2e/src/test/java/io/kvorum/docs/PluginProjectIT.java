@@ -137,8 +137,8 @@ final class PluginProjectIT {
                 "<dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>"
                         + libraryVersion + "</version></dependency>");
 
-        String output =
-                report(0, project, "--checks=rules,simulation,performance --rounds=1 --seconds=0.2 --store-keys=300");
+        String output = report(
+                0, project, "--checks=rules,simulation,performance --quick --rounds=1 --seconds=0.2 --store-keys=300");
 
         assertThat(output)
                 .contains("in com.example.mine.MyContractTest", "in com.example.mine.MySimulationTest")

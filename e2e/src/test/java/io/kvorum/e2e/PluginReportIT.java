@@ -80,7 +80,12 @@ final class PluginReportIT {
     @Tag("deep")
     void aNativeCrashIsShownWithTheServersLog() throws Exception {
         assertThat(reportFaulty(
-                        "native-crash", "--checks=performance", "--rounds=1", "--seconds=0.1", "--store-keys=300"))
+                        "native-crash",
+                        "--checks=performance",
+                        "--quick",
+                        "--rounds=1",
+                        "--seconds=0.1",
+                        "--store-keys=300"))
                 .contains("mine m0 exited with status");
         assertThat(directory.resolve("report.html"))
                 .content(StandardCharsets.UTF_8)

@@ -1,7 +1,9 @@
 package io.kvorum.benchmarks.kubernetes;
 
+import com.google.common.base.Preconditions;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.benchmarks.server.DiskShares;
@@ -21,7 +23,7 @@ import java.util.Optional;
  *
  * @param compactionInterval in seconds; the updates last for three intervals
  */
-public record KubernetesTrial(int nodes, double compactionInterval) implements Trial {
+public record KubernetesTrial(int nodes, double compactionInterval, WarmUp warmUp) implements Trial {
     @Override
     public String name() {
         return "kubernetes";
@@ -30,38 +32,44 @@ public record KubernetesTrial(int nodes, double compactionInterval) implements T
     /** @throws IllegalStateException if a request fails or a result is wrong */
     @Override
     public List<Result> measure(ServerCommand command, PrintWriter progress) throws InterruptedException {
-        Scenario scenario = new Scenario();
-        scenario.nodes = nodes;
-        scenario.compactionInterval = compactionInterval;
-        scenario.seconds = 3 * compactionInterval;
-        RunResult run = new RunResult(command.name());
+        RunResult run;
         UpdateProfiler updates;
         try (StartedServer server = new StartedServer(command, command.root())) {
             updates = new UpdateProfiler(server.processes());
-            server.processes().supervise(() -> {
-                new LoadRun(scenario, server, run, progress).run(updates);
-                if (run.get(Metric.FAILED_REQUESTS) > 0) {
-                    run.addProblem((long) run.get(Metric.FAILED_REQUESTS) + " requests timed out or were refused");
-                }
-                if (!run.problems().isEmpty()) {
-                    throw new IllegalStateException(String.join("; ", run.problems()));
-                }
-                return run;
+            run = server.processes().supervise(() -> {
+                warmUp.run(
+                        server.processes(),
+                        server.prefix(),
+                        () -> run(server, new LoadRun.UpdateListener() {}, progress));
+                return run(server, updates, progress);
             });
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        Map<Figure, Double> footprint = new EnumMap<>(Map.of(
-                Figure.WRITTEN, run.get(Metric.WRITE_AMPLIFICATION),
-                Figure.RESIDENT, run.get(Metric.RESIDENT),
-                Figure.DISK, run.get(Metric.DISK)));
-        updates.disk.map(Figure::of).ifPresent(footprint::putAll);
+        updates.footprint.put(Figure.WRITTEN, run.get(Metric.WRITE_AMPLIFICATION));
+        updates.footprint.put(Figure.DISK, run.get(Metric.DISK));
         return List.of(
-                new Result("Kubernetes: pod updates", Map.of(Figure.RATE, run.get(Metric.POD_RATE))),
-                new Result("Kubernetes: lease updates", Map.of(Figure.RATE, run.get(Metric.LEASE_RATE))),
+                updates.rate("Kubernetes: pod updates", run.get(Metric.POD_RATE)),
+                updates.rate("Kubernetes: lease updates", run.get(Metric.LEASE_RATE)),
                 new Result("Kubernetes: all writes", Map.of(Figure.P99, run.get(Metric.WRITE_P99)), updates.profile),
                 new Result("Kubernetes: slowest paged list", Map.of(Figure.TAKEN, run.get(Metric.SLOWEST_LIST))),
-                new Result("Kubernetes: server", footprint));
+                new Result("Kubernetes: server", updates.footprint));
+    }
+
+    private RunResult run(StartedServer server, LoadRun.UpdateListener listener, PrintWriter progress)
+            throws InterruptedException {
+        Scenario scenario = new Scenario();
+        scenario.nodes = nodes;
+        scenario.compactionInterval = compactionInterval;
+        scenario.seconds = 3 * compactionInterval;
+        RunResult run = new RunResult(server.processes().name());
+        new LoadRun(scenario, server, run, progress).run(listener);
+        server.reconnect();
+        if (run.get(Metric.FAILED_REQUESTS) > 0) {
+            run.addProblem((long) run.get(Metric.FAILED_REQUESTS) + " requests timed out or were refused");
+        }
+        Preconditions.checkState(run.problems().isEmpty(), "%s", String.join("; ", run.problems()));
+        return run;
     }
 
     /** The operations of the profile are the writes, which thus also bear the cost of the lists, watches and compactions. */
@@ -69,7 +77,7 @@ public record KubernetesTrial(int nodes, double compactionInterval) implements T
         private final MeasuredServer server;
         private Optional<ServerCounters> before = Optional.empty();
         private Optional<Profile> profile = Optional.empty();
-        private Optional<DiskShares> disk = Optional.empty();
+        private final Map<Figure, Double> footprint = new EnumMap<>(Figure.class);
 
         UpdateProfiler(MeasuredServer server) {
             this.server = server;
@@ -84,7 +92,14 @@ public record KubernetesTrial(int nodes, double compactionInterval) implements T
         public void ended(long writes, double seconds) {
             profile = before.map(start ->
                     new Profile(writes, seconds, ServerCounters.read(server).since(start)));
-            disk = Optional.of(DiskShares.of(server));
+            footprint.putAll(Figure.memory(server.pids()));
+            footprint.putAll(Figure.of(DiskShares.of(server)));
+        }
+
+        Result rate(String workload, double rate) {
+            Map<Figure, Double> figures = new EnumMap<>(Map.of(Figure.RATE, rate));
+            profile.map(Figure::compilers).ifPresent(figures::putAll);
+            return new Result(workload, figures);
         }
     }
 }

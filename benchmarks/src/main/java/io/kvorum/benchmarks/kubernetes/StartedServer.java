@@ -28,7 +28,7 @@ final class StartedServer implements Target, AutoCloseable {
 
     private final MeasuredServer server;
     private final MeasuredMember member;
-    private final StoreClient client;
+    private StoreClient client;
 
     /** @param output the directory for the server's log and its JVM's log */
     StartedServer(ServerCommand command, Path output) throws IOException {
@@ -42,7 +42,17 @@ final class StartedServer implements Target, AutoCloseable {
             throw failure;
         }
         member = server.members().get(0);
-        client = new StoreClient(connection -> LoadConnections.builder(member.address()));
+        client = connect();
+    }
+
+    private StoreClient connect() {
+        return new StoreClient(connection -> LoadConnections.builder(member.address()));
+    }
+
+    /** Ends the watches of earlier runs. */
+    void reconnect() {
+        client.close();
+        client = connect();
     }
 
     MeasuredServer processes() {

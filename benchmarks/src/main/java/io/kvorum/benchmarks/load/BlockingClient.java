@@ -78,6 +78,15 @@ public record BlockingClient(Channel channel, long timeoutSeconds) {
                         .build());
     }
 
+    /** Compacts up to the current revision. */
+    public void compact() {
+        compact(range(RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("any"))
+                        .build())
+                .getHeader()
+                .getRevision());
+    }
+
     /** Returns the lease's ID. */
     public long grantLease(long ttlSeconds) {
         Message request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();

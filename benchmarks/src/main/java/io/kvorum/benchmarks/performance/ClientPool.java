@@ -1,6 +1,5 @@
 package io.kvorum.benchmarks.performance;
 
-import com.google.protobuf.ByteString;
 import io.kvorum.api.etcdserverpb.RangeRequest;
 import io.kvorum.api.etcdserverpb.RangeResponse;
 import io.kvorum.api.etcdserverpb.RequestOp;
@@ -9,9 +8,9 @@ import io.kvorum.benchmarks.load.BlockingClient;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.load.Measurement;
 import io.kvorum.benchmarks.load.Recording;
+import io.kvorum.benchmarks.profile.ClosingFlush;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +19,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Blocking clients, for operations that consist of several requests or examine their responses. */
 final class ClientPool implements AutoCloseable {
@@ -53,6 +53,12 @@ final class ClientPool implements AutoCloseable {
      * @throws RuntimeException of the first operation that fails, which ends the run
      */
     Run run(LongPredicate continues, LongConsumer operation) throws InterruptedException {
+        return run(continues, operation, false);
+    }
+
+    /** The same. With {@code flushed}, a run that writes also pays for its {@link ClosingFlush}. */
+    Run run(LongPredicate continues, LongConsumer operation, boolean flushed) throws InterruptedException {
+        long writtenBefore = writtenBytes();
         ServerCounters before = counters.get();
         Recording recording = new Recording(serverPids);
         AtomicLong issued = new AtomicLong();
@@ -70,10 +76,9 @@ final class ClientPool implements AutoCloseable {
                 failure.compareAndSet(null, failed);
             }
         };
-        List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < CLIENTS; i++) {
-            threads.add(new Thread(client, "performance-client"));
-        }
+        List<Thread> threads = Stream.generate(() -> new Thread(client, "performance-client"))
+                .limit(CLIENTS)
+                .toList();
         threads.forEach(Thread::start);
         for (Thread thread : threads) {
             thread.join();
@@ -83,12 +88,12 @@ final class ClientPool implements AutoCloseable {
             throw first;
         }
         Measurement measured = recording.end(System.nanoTime());
-        return new Run(
-                measured,
-                new Profile(
-                        measured.operations(),
-                        measured.seconds(),
-                        counters.get().since(before)));
+        ServerCounters end = counters.get();
+        Profile profile = new Profile(measured.operations(), measured.seconds(), end.since(before));
+        if (flushed && writtenBytes() > writtenBefore) {
+            profile = ClosingFlush.charge(profile, end, counters, () -> client().deleteUnder("no-such-keys/"));
+        }
+        return new Run(measured, profile);
     }
 
     RangeResponse read(RangeRequest request) {
@@ -107,10 +112,7 @@ final class ClientPool implements AutoCloseable {
 
     /** Compacts up to the current revision, and returns when the history has been removed from the storage. */
     void compact() {
-        RangeRequest any =
-                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("any")).build();
-        new BlockingClient(connections.of(0), COMPACTION_TIMEOUT_SECONDS)
-                .compact(read(any).getHeader().getRevision());
+        new BlockingClient(connections.of(0), COMPACTION_TIMEOUT_SECONDS).compact();
     }
 
     /** The size of the keys and values in the acknowledged writes. */

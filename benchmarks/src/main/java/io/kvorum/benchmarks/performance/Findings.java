@@ -4,7 +4,9 @@ import static io.kvorum.benchmarks.performance.Numbers.text;
 
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +24,9 @@ record Findings(Comparison results, BinaryOperator<String> rateLabel) {
 
     /** A method that accounts for less of a difference does not explain it. */
     private static final double EXPLAINING_PERCENT = 50;
+
+    /** More than the warm-up accepts, because a larger store and a change of workload make the compilers resume briefly. */
+    private static final double UNSETTLED_PERCENT = 3 * WarmUp.SETTLED_PERCENT;
 
     private record MethodDifference(ProfileDifference difference, Method method) {
         /** Zero unless the candidate takes longer. */
@@ -42,6 +47,26 @@ record Findings(Comparison results, BinaryOperator<String> rateLabel) {
             }
         }
         pageCache().ifPresent(sentences::add);
+        return sentences;
+    }
+
+    /** How much the JIT compilers still disturbed the measurements of servers that were warmed up. */
+    static List<String> ofCompilers(Comparison results) {
+        List<String> sentences = new ArrayList<>();
+        for (String server : results.servers()) {
+            results.workloads().stream()
+                    .flatMap(workload -> results.profiles(workload, server).stream())
+                    .reduce(Profile::plus)
+                    .map(total -> total.used().compilerPercent())
+                    .filter(Double::isFinite)
+                    .ifPresent(percent -> sentences.add("The JIT compilers took %s %% of the CPU time of %s%s."
+                            .formatted(
+                                    Figure.COMPILERS.format(percent),
+                                    server,
+                                    percent > UNSETTLED_PERCENT
+                                            ? "; they had not settled, so do not cite its rates"
+                                            : "")));
+        }
         return sentences;
     }
 

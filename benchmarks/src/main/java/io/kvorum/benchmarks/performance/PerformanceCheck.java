@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.performance;
 
 import io.kvorum.benchmarks.kubernetes.KubernetesTrial;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.replay.Pace;
 import io.kvorum.benchmarks.replay.RecordingIndex;
 import io.kvorum.benchmarks.replay.RecordingTrial;
@@ -44,6 +45,10 @@ public final class PerformanceCheck implements Check {
     /** The replay of an archive may take as long as YCSB's six workloads together. */
     private static final int REPLAY_PERIODS = 6;
 
+    private static final String QUICK =
+            "The rates and times of this quick run are not comparable: the JIT compilers shared the CPU with the"
+                    + " workloads, and chance decided which workload paid for a flush. Run without --quick before you cite them.";
+
     @Option(names = "--rounds", description = "Rounds of measurements. Default: ${DEFAULT-VALUE}.")
     private int rounds = BaselineReport.CONCLUSIVE_ROUNDS;
 
@@ -51,6 +56,18 @@ public final class PerformanceCheck implements Check {
             names = "--seconds",
             description = "Duration of each YCSB workload; the others scale with it. Default: ${DEFAULT-VALUE}.")
     private double seconds = 2;
+
+    @Option(
+            names = "--quick",
+            description = "Skips the warm-up and the waits for flushes, so the rates are not comparable.")
+    private boolean quick;
+
+    @Option(
+            names = "--workloads",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Of: ycsb, kubernetes, replay. Default: all.")
+    private List<String> selected = List.of();
 
     @Option(
             names = "--store-keys",
@@ -77,6 +94,7 @@ public final class PerformanceCheck implements Check {
     private @Nullable Path archiveKeyFile;
 
     private final List<Trial> trials = new ArrayList<>();
+    private boolean shortened;
 
     @Override
     public String name() {
@@ -94,13 +112,16 @@ public final class PerformanceCheck implements Check {
         Check.require(seconds > 0, "--seconds must be positive");
         Check.require(records() >= 1 && records() <= KEYS_MAX, "--store-keys must be between 1 and " + KEYS_MAX);
         trials.add(ycsb());
-        trials.add(new KubernetesTrial(keys == null ? DEFAULT_NODES : Math.max(1, keys / 100), seconds));
+        trials.add(new KubernetesTrial(keys == null ? DEFAULT_NODES : Math.max(1, keys / 100), seconds, warmUp()));
         Check.require(workload == null || archive == null, "give either --replay or --replay-archive, not both");
         if (workload != null) {
             trials.add(replay("--replay", workload, Double.POSITIVE_INFINITY));
         } else if (archive != null) {
             trials.add(replay("--replay-archive", archive, REPLAY_PERIODS * seconds));
         }
+        List<String> known = trials.stream().map(Trial::name).toList();
+        Check.require(known.containsAll(selected), "--workloads must be among " + String.join(", ", known));
+        shortened = trials.removeIf(trial -> !selected.isEmpty() && !selected.contains(trial.name()));
     }
 
     /** The recording stays open until the report exits. */
@@ -118,7 +139,11 @@ public final class PerformanceCheck implements Check {
     }
 
     private YcsbTrial ycsb() {
-        return new YcsbTrial(records(), seconds);
+        return new YcsbTrial(records(), seconds, warmUp());
+    }
+
+    private WarmUp warmUp() {
+        return quick ? WarmUp.NONE : WarmUp.FULL;
     }
 
     @Override
@@ -144,7 +169,7 @@ public final class PerformanceCheck implements Check {
                 }
                 progress.accept(server.name() + ": " + trial.name() + ", round " + round);
                 try {
-                    return trial.measure(server.withMembers(members), silent);
+                    return trial.measure(server.withMembers(members).withJavaOptions(WarmUp.JAVA_OPTION), silent);
                 } catch (RuntimeException failure) {
                     if (!subject.candidates().contains(server)) {
                         throw new IllegalStateException("the default server failed: " + reason(failure), failure);
@@ -173,22 +198,26 @@ public final class PerformanceCheck implements Check {
     }
 
     private Section section(String summary, List<Section.Failure> failures, Comparison results) {
-        BaselineReport figures = new BaselineReport(results);
-        List<Table> tables = new ArrayList<>(List.of(figures.measurements()));
-        tables.addAll(new ProfileTables(results).tables());
+        BaselineReport figures = new BaselineReport(results, !quick);
+        List<Table> tables = new ArrayList<>(List.of(figures.measurements("Measurements")));
+        tables.addAll(new ProfileTables(results, !quick).tables());
         List<String> findings = new ArrayList<>(new Findings(
                         results, (workload, server) -> figures.differenceBeyondNoise(workload, server, Figure.RATE))
                 .sentences());
         findings.addAll(ycsb().findings(results));
-        return new Section(summary, List.of(), failures, tables, findings, TimeChart.of(results));
+        findings.addAll(0, quick ? List.of(QUICK) : Findings.ofCompilers(results));
+        List<Section.Gap> gaps =
+                shortened ? List.of(new Section.Gap("--workloads leaves out some workloads.", true)) : List.of();
+        return new Section(summary, gaps, failures, tables, findings, TimeChart.of(results));
     }
 
     private Section.Failure failure(Subject subject, String situation, RuntimeException failure) {
-        String options = (keys == null ? "" : "--store-keys=" + keys + " ") + "--seconds=" + seconds
-                + (workload == null ? "" : " --replay=" + workload)
-                + (copies == 1 ? "" : " --replay-copies=" + copies)
-                + (archive == null ? "" : " --replay-archive=" + archive)
-                + (archiveKeyFile == null ? "" : " --replay-archive-key-file=" + archiveKeyFile);
+        String options =
+                (keys == null ? "" : "--store-keys=" + keys + " ") + "--seconds=" + seconds + (quick ? " --quick" : "")
+                        + (workload == null ? "" : " --replay=" + workload)
+                        + (copies == 1 ? "" : " --replay-copies=" + copies)
+                        + (archive == null ? "" : " --replay-archive=" + archive)
+                        + (archiveKeyFile == null ? "" : " --replay-archive-key-file=" + archiveKeyFile);
         return new Section.Failure(
                 situation + ": " + reason(failure) + ".",
                 String.valueOf(failure.getMessage()),

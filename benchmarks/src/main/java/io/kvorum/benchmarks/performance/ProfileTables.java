@@ -2,23 +2,39 @@ package io.kvorum.benchmarks.performance;
 
 import static io.kvorum.benchmarks.performance.Numbers.text;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;
+import io.kvorum.benchmarks.result.BaselineReport;
 import io.kvorum.benchmarks.result.Comparison;
+import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.result.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** The report's tables of profiles. A cell's text is the figure of all runs together, and its rounds are those of each run. */
-record ProfileTables(Comparison results) {
+record ProfileTables(Comparison results, boolean warm) {
     private static final String NOT_MEASURED = "not measured";
+
+    private static final Map<Figure, Predicate<Method>> STORAGE_FIGURES = Map.of(
+            Figure.STORAGE_CALLS,
+            method -> true,
+            Figure.STORAGE_READS,
+            method -> method.group() == Method.Group.STORAGE_READS,
+            Figure.STORAGE_APPLY,
+            method -> method.group() == Method.Group.STORAGE_APPLY,
+            Figure.STORAGE_FLUSH,
+            Method::isFlush);
 
     private record Column(String heading, ToDoubleBiFunction<Profile, Method> figure) {}
 
@@ -30,9 +46,26 @@ record ProfileTables(Comparison results) {
             new Column("µs/op", Profile::micros));
 
     List<Table> tables() {
-        List<Table> tables = new ArrayList<>(List.of(differences(), caches()));
+        List<Table> tables = new ArrayList<>(List.of(storageAlone(), differences(), caches()));
         results.profiledWorkloads().forEach(workload -> tables.add(calls(workload)));
         return tables;
+    }
+
+    /** Unlike the other tables, this one has medians and ranges, so that its differences can be held against the noise. */
+    private Table storageAlone() {
+        Comparison storage = new Comparison(results.servers());
+        for (String workload : results.workloads()) {
+            for (String server : results.servers()) {
+                for (Profile run : Iterables.filter(results.profiles(workload, server), Profile::hasCalls)) {
+                    storage.add(workload, server, Maps.transformValues(STORAGE_FIGURES, run::storageMicros));
+                }
+            }
+        }
+        Table table = new BaselineReport(storage, warm).measurements("The storage alone");
+        table.rows()
+                .removeIf(row ->
+                        row.stream().flatMap(cell -> cell.rounds().stream()).allMatch(micros -> micros == 0));
+        return table;
     }
 
     private Table differences() {

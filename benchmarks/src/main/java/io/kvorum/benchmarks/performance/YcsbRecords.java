@@ -24,7 +24,7 @@ final class YcsbRecords {
     static final int DELETION_STRIDE = 10;
 
     private static final int SCAN_RECORDS_MAX = 100;
-    private static final String PREFIX = "user/";
+    static final String PREFIX = "user/";
     private static final ByteString PREFIX_END = ByteString.copyFromUtf8("user0");
     private static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
 

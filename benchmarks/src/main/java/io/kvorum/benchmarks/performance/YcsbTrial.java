@@ -2,6 +2,7 @@ package io.kvorum.benchmarks.performance;
 
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.result.Comparison;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
@@ -16,10 +17,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
-/** Loads the records, runs YCSB's core workloads on them, deletes some, compacts the history, and restarts the server. */
-final class YcsbTrial implements Trial {
+/**
+ * Loads the records, runs YCSB's core workloads on them, deletes some, compacts the history, and restarts the server.
+ *
+ * @param seconds the duration of each workload
+ * @param warmUp if it is skipped, the workloads do not wait for their flushes either
+ */
+record YcsbTrial(int records, double seconds, WarmUp warmUp) implements Trial {
     /** Several times the member's default row cache, which would otherwise serve nearly all reads. */
     static final int DEFAULT_RECORDS = 120_000;
 
@@ -28,17 +35,11 @@ final class YcsbTrial implements Trial {
 
     private static final int CONNECTIONS = 6;
     private static final int RECORDS_PER_TRANSACTION = 100;
+
+    /** A pass of the warm-up has this share of the duration and of the records, which by default still exceed the row cache. */
     private static final double WARM_UP_SHARE = 0.25;
+
     private static final int READS_AFTER_COMPACTION = 1_000;
-
-    private final int records;
-    private final double seconds;
-
-    /** @param seconds the duration of each workload */
-    YcsbTrial(int records, double seconds) {
-        this.records = records;
-        this.seconds = seconds;
-    }
 
     @Override
     public String name() {
@@ -52,16 +53,22 @@ final class YcsbTrial implements Trial {
             Map<Figure, Double> after = new EnumMap<>(Figure.class);
             try (ClientPool clients =
                     new ClientPool(server.connect(CONNECTIONS), server.pids(), () -> ServerCounters.read(server))) {
-                long before = server.writtenBytes();
-                results.addAll(server.supervise(() -> run(clients)));
-                if (ProcessUsage.HAS_PROC) {
-                    after.put(Figure.WRITTEN, (double) (server.writtenBytes() - before) / clients.writtenBytes());
-                }
+                YcsbTrial pass =
+                        new YcsbTrial((int) Math.ceil(WARM_UP_SHARE * records), WARM_UP_SHARE * seconds, WarmUp.NONE);
+                server.supervise(() -> {
+                    warmUp.run(server, YcsbRecords.PREFIX, () -> pass.run(clients));
+                    long written = server.writtenBytes();
+                    long data = clients.writtenBytes();
+                    results.addAll(run(clients));
+                    if (ProcessUsage.HAS_PROC) {
+                        after.put(
+                                Figure.WRITTEN,
+                                (double) (server.writtenBytes() - written) / (clients.writtenBytes() - data));
+                    }
+                    return results;
+                });
             }
-            long resident = server.pids().stream()
-                    .mapToLong(ProcessUsage::residentBytes)
-                    .sum();
-            after.put(Figure.RESIDENT, Figure.mebibytes(resident));
+            after.putAll(Figure.memory(server.pids()));
             after.put(Figure.DISK, Figure.mebibytes(server.diskBytes()));
             after.putAll(Figure.of(DiskShares.of(server)));
             after.put(Figure.RECOVERY, server.secondsToRestart(true));
@@ -75,43 +82,39 @@ final class YcsbTrial implements Trial {
         YcsbRecords table = new YcsbRecords(clients, records);
         List<Result> results = new ArrayList<>(load(clients, table));
         for (YcsbWorkload workload : YcsbWorkload.CORE) {
-            clients.run(during(WARM_UP_SHARE * seconds), n -> workload.execute(table, n));
+            results.add(
+                    perRequest(workload.name(), charged(clients, during(seconds), n -> workload.execute(table, n))));
         }
-        for (YcsbWorkload workload : YcsbWorkload.CORE) {
-            results.add(result(" " + workload.name(), clients.run(during(seconds), n -> workload.execute(table, n))));
-        }
-        results.add(result(
-                " deletions",
-                clients.run(
-                        during(seconds / 2).and(n -> n * YcsbRecords.DELETION_STRIDE < records),
-                        n -> table.delete((int) n))));
-        results.add(compact(clients, table));
+        LongPredicate deletes = during(seconds / 2).and(n -> n * YcsbRecords.DELETION_STRIDE < records);
+        results.add(perRequest("deletions", charged(clients, deletes, n -> table.delete((int) n))));
+        // The response to a compaction already waits for its flush.
+        results.add(perRow("compaction", table.obsoleteRows(), clients.run(n -> n == 0, n -> clients.compact())));
         clients.run(n -> n < Math.min(records, READS_AFTER_COMPACTION), n -> table.readKept());
         return results;
     }
 
     private List<Result> load(ClientPool clients, YcsbRecords table) throws InterruptedException {
         int single = Math.min(records, SINGLE_INSERTS_MAX);
-        Result first = result(" load", clients.run(n -> n < single, n -> table.insert()));
+        Result first = perRequest("load", charged(clients, n -> n < single, n -> table.insert()));
         int rest = records - single;
         if (rest == 0) {
             return List.of(first);
         }
-        ClientPool.Run bulk = clients.run(
+        ClientPool.Run bulk = charged(
+                clients,
                 n -> n * RECORDS_PER_TRANSACTION < rest,
                 n -> table.insert((int) Math.min(RECORDS_PER_TRANSACTION, rest - n * RECORDS_PER_TRANSACTION)));
-        return List.of(first, perRow("YCSB bulk load", rest, bulk));
+        return List.of(first, perRow("bulk load", rest, bulk));
     }
 
-    private static Result compact(ClientPool clients, YcsbRecords table) throws InterruptedException {
-        return perRow("YCSB compaction", table.obsoleteRows(), clients.run(n -> n == 0, n -> clients.compact()));
+    private ClientPool.Run charged(ClientPool clients, LongPredicate continues, LongConsumer operation)
+            throws InterruptedException {
+        return clients.run(continues, operation, !warmUp.isSkipped());
     }
 
-    private static Result result(String part, ClientPool.Run run) {
+    private static Result perRequest(String workload, ClientPool.Run run) {
         return new Result(
-                "YCSB" + part,
-                Figure.of(run.measured(), Figure.RATE, Figure.P50, Figure.P99),
-                Optional.of(run.profile()));
+                "YCSB " + workload, Figure.of(run.measured(), Figure.P50, Figure.P99), Optional.of(run.profile()));
     }
 
     /** Lets operations start for this long from now. At least one starts, so that there is always a measurement. */
@@ -124,7 +127,7 @@ final class YcsbTrial implements Trial {
     private static Result perRow(String workload, long rows, ClientPool.Run run) {
         Profile profile =
                 new Profile(rows, run.profile().seconds(), run.profile().used());
-        return new Result(workload, Map.of(Figure.TAKEN, profile.seconds()), Optional.of(profile));
+        return new Result("YCSB " + workload, Map.of(Figure.TAKEN, profile.seconds()), Optional.of(profile));
     }
 
     /** For each server that measured it, how much of the read-only workload its row cache hid from the storage. */

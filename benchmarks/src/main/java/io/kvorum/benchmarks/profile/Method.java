@@ -47,6 +47,10 @@ public record Method(String plugin, String name) implements Comparable<Method> {
         return ON_THE_WRITER.contains(name) ? Group.STORAGE_BLOCKING : Group.BACKGROUND;
     }
 
+    public boolean isFlush() {
+        return equals(FLUSH) || equals(FLUSH_CALL);
+    }
+
     public boolean isBackground() {
         return group() == Group.BACKGROUND;
     }

@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.profile;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,6 +52,15 @@ public record Profile(long operations, double seconds, ServerCounters used) {
     /** Two runs as one. */
     public Profile plus(Profile other) {
         return new Profile(operations + other.operations, seconds + other.seconds, used.plus(other.used));
+    }
+
+    /** The time per operation in the storage's methods that are chosen. */
+    public double storageMicros(Predicate<Method> chosen) {
+        return methods().stream()
+                .filter(method -> method.plugin().equals("storage"))
+                .filter(chosen)
+                .mapToDouble(this::micros)
+                .sum();
     }
 
     /** The inverse of the rate. Clients are concurrent, so a request's latency is a multiple of this. */

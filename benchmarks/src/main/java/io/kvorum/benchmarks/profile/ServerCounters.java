@@ -15,9 +15,11 @@ import java.util.regex.Pattern;
  * @param metrics the mean of the members, by series, such as {@code kvorum_cache_hits_total{cache="row"}}; empty if a member does
  *     not serve them
  * @param cpuSeconds of all members together
+ * @param compilerSeconds the part of that in the JIT compilers; NaN if the system does not say
  * @param diskReadBytes what all members have read from a device, and thus not from the page cache; NaN if the system does not say
  */
-public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, double diskReadBytes) {
+public record ServerCounters(
+        Map<String, Double> metrics, double cpuSeconds, double compilerSeconds, double diskReadBytes) {
 
     private static final Pattern SAMPLE = Pattern.compile(
             "(?m)^(kvorum_(?:storage|wal|cache)_\\w+\\{(?:method|cache)=\"\\w+\"}) (\\d+(?:\\.\\d+)?(?:[eE][-+]?\\d+)?)$");
@@ -35,6 +37,11 @@ public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, dou
         return new ServerCounters(
                 mean(members.stream().map(ClientAddress::metrics).toList()),
                 ProcessUsage.cpuSeconds(pids),
+                ProcessUsage.HAS_PROC
+                        ? pids.stream()
+                                .mapToDouble(ProcessUsage::compilerSeconds)
+                                .sum()
+                        : Double.NaN,
                 ProcessUsage.HAS_PROC
                         ? pids.stream().mapToDouble(ProcessUsage::readBytes).sum()
                         : Double.NaN);
@@ -74,7 +81,13 @@ public record ServerCounters(Map<String, Double> metrics, double cpuSeconds, dou
         return new ServerCounters(
                 combined,
                 operator.applyAsDouble(cpuSeconds, other.cpuSeconds),
+                operator.applyAsDouble(compilerSeconds, other.compilerSeconds),
                 operator.applyAsDouble(diskReadBytes, other.diskReadBytes));
+    }
+
+    /** The JIT compilers' share of the CPU time. */
+    public double compilerPercent() {
+        return 100 * compilerSeconds / cpuSeconds;
     }
 
     /** NaN if there is no such series. */

@@ -15,28 +15,40 @@ public final class BaselineReport {
 
     private final Comparison comparison;
     private final String baseline;
+    private final boolean warm;
 
     public BaselineReport(Comparison comparison) {
+        this(comparison, true);
+    }
+
+    /** If the servers were not warmed up, {@link #measurements} does not compare their rates and times. */
+    public BaselineReport(Comparison comparison, boolean warm) {
+        this.warm = warm;
         this.comparison = comparison;
         this.baseline = comparison.servers().get(0);
     }
 
     public String table() {
-        return table("", List.of(Figure.values()), this::difference).markdown(" --- ");
+        return table("", this::difference).markdown(" --- ");
     }
 
     /** Labels only the differences that exceed the noise. The baseline should have been measured twice in each round. */
-    public Table measurements() {
-        return table("Measurements", List.of(Figure.values()), this::differenceBeyondNoise);
+    public Table measurements(String title) {
+        return table(title, this::differenceBeyondNoise);
     }
 
-    private Table table(String title, List<Figure> figures, Comparison.CellText difference) {
-        return comparison.byFigure(
-                title, figures, comparison::shownWithRange, other -> other + " vs. " + baseline, difference);
+    private Table table(String title, Comparison.CellText difference) {
+        return comparison.byFigure(title, comparison::shownWithRange, other -> other + " vs. " + baseline, difference);
     }
 
     /** The noise is the largest ratio between two runs of the baseline. The two servers' closest runs must differ by more. */
     public String differenceBeyondNoise(String workload, String other, Figure figure) {
+        if (!figure.isComparable()) {
+            return "";
+        }
+        if (!warm && figure.needsWarmUp()) {
+            return "not comparable";
+        }
         List<Double> first = comparison.rounds(workload, baseline, figure);
         List<Double> second = comparison.rounds(workload, other, figure);
         if (Math.min(first.size(), second.size()) < CONCLUSIVE_ROUNDS) {

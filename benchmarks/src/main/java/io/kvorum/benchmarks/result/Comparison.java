@@ -144,21 +144,16 @@ public final class Comparison {
 
     /** A table in Markdown with a line for each figure and a column for each server. */
     public String figures() {
-        return byFigure("", List.of(Figure.values()), this::shown, other -> "× " + other, this::shownRatio)
+        return byFigure("", this::shown, other -> "× " + other, this::shownRatio)
                 .markdown();
     }
 
     /** A row for each measured figure, with a column for each server, and then one that relates each other server to the first. */
-    Table byFigure(
-            String title,
-            List<Figure> figures,
-            CellText value,
-            UnaryOperator<String> relationHeading,
-            CellText relation) {
+    Table byFigure(String title, CellText value, UnaryOperator<String> relationHeading, CellText relation) {
         Table table =
                 Table.of(title, "workload", "figure", servers, others().stream().map(relationHeading));
         for (String workload : workloads()) {
-            for (Figure figure : figures) {
+            for (Figure figure : Figure.values()) {
                 List<Table.Cell> cells = servers.stream()
                         .map(server ->
                                 new Table.Cell(value.of(workload, server, figure), rounds(workload, server, figure)))

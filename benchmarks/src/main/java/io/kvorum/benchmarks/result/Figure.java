@@ -1,6 +1,7 @@
 package io.kvorum.benchmarks.result;
 
 import io.kvorum.benchmarks.load.Measurement;
+import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.server.DiskShares;
 import io.kvorum.benchmarks.usage.ProcessUsage;
 import java.util.EnumMap;
@@ -17,6 +18,7 @@ public enum Figure {
     TAKEN("taken s", 2),
     STREAMED("streamed MiB/s", 0),
     RATE("rate/s", 0),
+    COMPILERS("JIT compilers % of CPU", 0),
     P50("p50 ms", 2),
     P99("p99 ms", 2),
     P999("p99.9 ms", 2),
@@ -29,9 +31,13 @@ public enum Figure {
     RECOVERY("back after kill -9 s", 1),
     LOST("commits lost ms", 0),
     CPU("CPU µs/op", 1),
+    STORAGE_CALLS("all calls µs/op", 2),
+    STORAGE_READS("reads µs/op", 2),
+    STORAGE_APPLY("apply µs/op", 2),
+    STORAGE_FLUSH("flush µs/op", 2),
     RESIDENT("resident MiB", 0),
-    ANONYMOUS("of it anonymous MiB", 0),
-    FILE_BACKED("of it pages of files MiB", 0),
+    ANONYMOUS("of it private MiB", 0),
+    FILE_BACKED("of it mapped files MiB", 0),
     DISK("on disk MiB", 0),
     STORAGE_DISK("storage on disk MiB", 0),
     LOG_DISK("log on disk MiB", 0),
@@ -62,7 +68,13 @@ public enum Figure {
 
     /** Whether one server's figure divided by another's says something of them. */
     public boolean isComparable() {
-        return !List.of(LEASES_LEFT, LEASES_LOST, ELECTIONS, FAILURES, OTHER_RESULTS, STOLEN, OTHERS)
+        return !List.of(COMPILERS, LEASES_LEFT, LEASES_LOST, ELECTIONS, FAILURES, OTHER_RESULTS, STOLEN, OTHERS)
+                .contains(this);
+    }
+
+    /** Whether the figure depends on how far the JIT compilers have got. */
+    boolean needsWarmUp() {
+        return List.of(TAKEN, RATE, P50, P99, CPU, STORAGE_CALLS, STORAGE_READS, STORAGE_APPLY, STORAGE_FLUSH)
                 .contains(this);
     }
 
@@ -92,6 +104,12 @@ public enum Figure {
         Map<Figure, Double> figures = of(measured);
         figures.keySet().retainAll(List.of(chosen));
         return figures;
+    }
+
+    /** The JIT compilers' share, if it is known. */
+    public static Map<Figure, Double> compilers(Profile profile) {
+        double percent = profile.used().compilerPercent();
+        return Double.isFinite(percent) ? Map.of(COMPILERS, percent) : Map.of();
     }
 
     /** The disk space of the storage and of the log. */

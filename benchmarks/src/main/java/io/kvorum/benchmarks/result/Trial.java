@@ -13,14 +13,17 @@ public interface Trial {
     /**
      * What came out under one name of the report.
      *
-     * @param profile what the server did meanwhile; it adds the rate and the CPU time to the figures
+     * @param profile what the server did meanwhile; it adds the rate, the CPU time and the compilers' share to the figures
      */
     record Result(String workload, Map<Figure, Double> figures, Optional<Profile> profile) {
         public Result {
-            figures = new EnumMap<>(figures);
+            Map<Figure, Double> given = figures;
+            figures = new EnumMap<>(Figure.class);
+            figures.putAll(given);
             if (profile.isPresent()) {
                 figures.putIfAbsent(Figure.RATE, profile.get().rate());
                 figures.putIfAbsent(Figure.CPU, profile.get().cpuMicros());
+                figures.putAll(Figure.compilers(profile.get()));
             }
         }
 

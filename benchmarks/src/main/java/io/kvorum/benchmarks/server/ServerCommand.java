@@ -89,9 +89,11 @@ public record ServerCommand(String name, int members, List<String> words, Map<St
         return between(List.of(), List.of(arguments));
     }
 
-    /** The same with options for Kvorum's JVM, after those in this program's environment. */
+    /** The same with options for Kvorum's JVM, after the earlier ones and those in this program's environment. */
     public ServerCommand withJavaOptions(String options) {
-        return with(JAVA_OPTIONS, System.getenv().getOrDefault(JAVA_OPTIONS, "") + " " + options);
+        return with(
+                JAVA_OPTIONS,
+                environment.getOrDefault(JAVA_OPTIONS, System.getenv().getOrDefault(JAVA_OPTIONS, "")) + " " + options);
     }
 
     /** The same with a variable that the members get. */

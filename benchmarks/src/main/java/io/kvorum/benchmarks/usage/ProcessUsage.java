@@ -1,10 +1,13 @@
 package io.kvorum.benchmarks.usage;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** What a process has used, read from {@code /proc}. Without that, {@link PortableUsage} stands in where it can. */
@@ -14,7 +17,9 @@ public final class ProcessUsage {
     /** Places after the program's name in {@code stat}; the times stand side by side. */
     private static final int USER_TIME = 11;
 
+    private static final int SYSTEM_TIME = 12;
     private static final int SYSTEM_TIME_OF_CHILDREN = 14;
+    private static final Pattern COMPILER_THREAD = Pattern.compile("\\(C[12] Compiler");
 
     public static final boolean HAS_PROC = Files.isReadable(Path.of("/proc/self/stat"));
 
@@ -25,9 +30,26 @@ public final class ProcessUsage {
         if (!HAS_PROC) {
             return PortableUsage.cpuSeconds(pid);
         }
-        String stat = read(pid, "stat");
+        return seconds(read(pid, "stat"), SYSTEM_TIME_OF_CHILDREN);
+    }
+
+    /** The part of that time in a JVM's compiler threads that still exist. Needs {@link #HAS_PROC}. */
+    public static double compilerSeconds(long pid) {
+        double seconds = 0;
+        for (String thread : Objects.requireNonNullElse(new File("/proc/" + pid + "/task").list(), new String[0])) {
+            try {
+                String stat = read(pid, "task/" + thread + "/stat");
+                seconds += COMPILER_THREAD.matcher(stat).find() ? seconds(stat, SYSTEM_TIME) : 0;
+            } catch (UncheckedIOException exited) {
+                // Other threads come and go.
+            }
+        }
+        return seconds;
+    }
+
+    private static double seconds(String stat, int lastField) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return IntStream.rangeClosed(USER_TIME, SYSTEM_TIME_OF_CHILDREN)
+        return IntStream.rangeClosed(USER_TIME, lastField)
                         .mapToLong(field -> Long.parseLong(fields[field]))
                         .sum()
                 / TICKS_PER_SECOND;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import io.kvorum.benchmarks.profile.Method;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.result.BaselineReport;
 import io.kvorum.benchmarks.result.Comparison;
-import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Table;
 import io.kvorum.benchmarks.result.Trial;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ final class ProfilesTest {
             kvorum_cache_capacity_bytes{cache="row"} 1048576
             """;
     private static final Profile BASELINE = profile(1, 0, Map.of());
-    private static final Profile UNMEASURED = new Profile(5_000, 1, new ServerCounters(Map.of(), 1, 0));
+    private static final Profile UNMEASURED = new Profile(5_000, 1, new ServerCounters(Map.of(), 1, 0.2, 0));
 
     private final Comparison profiles = new Comparison(List.of("default", "mine"));
 
@@ -58,12 +58,12 @@ final class ProfilesTest {
         Map<String, Double> metrics = new HashMap<>(ServerCounters.mean(List.of(PAGE)));
         delays.forEach((method, delay) -> metrics.merge(
                 "kvorum_storage_call_duration_seconds_sum{method=\"" + method + "\"}", delay, Double::sum));
-        return new Profile(10_000, seconds, new ServerCounters(metrics, 0.8, diskReadBytes));
+        return new Profile(10_000, seconds, new ServerCounters(metrics, 0.8, 0.2, diskReadBytes));
     }
 
     private void add(String workload, Profile mine) {
-        profiles.add("default", new Trial.Result(workload, Map.of(Figure.FAILURES, 0.0), Optional.of(BASELINE)));
-        profiles.add("mine", new Trial.Result(workload, Map.of(Figure.FAILURES, 0.0), Optional.of(mine)));
+        profiles.add("default", new Trial.Result(workload, Map.of(), Optional.of(BASELINE)));
+        profiles.add("mine", new Trial.Result(workload, Map.of(), Optional.of(mine)));
     }
 
     private List<String> findings() {
@@ -71,7 +71,7 @@ final class ProfilesTest {
     }
 
     private Table table(String title) {
-        return new ProfileTables(profiles)
+        return new ProfileTables(profiles, true)
                 .tables().stream()
                         .filter(table -> table.title().equals(title))
                         .findFirst()
@@ -154,9 +154,9 @@ final class ProfilesTest {
 
     @Test
     void countersAreSubtractedAndAveragedOverTheMembersButGaugesStay() {
-        ServerCounters before = new ServerCounters(ServerCounters.mean(List.of(PAGE, PAGE)), 1, 0);
+        ServerCounters before = new ServerCounters(ServerCounters.mean(List.of(PAGE, PAGE)), 1, 0.2, 0);
         String busy = PAGE.replace("_count{method=\"get\"} 4000", "_count{method=\"get\"} 4600");
-        ServerCounters after = new ServerCounters(ServerCounters.mean(List.of(busy, PAGE)), 3, 0);
+        ServerCounters after = new ServerCounters(ServerCounters.mean(List.of(busy, PAGE)), 3, 0.2, 0);
 
         Profile profile = new Profile(100, 1, after.since(before));
 
@@ -164,15 +164,14 @@ final class ProfilesTest {
         assertThat(profile.callsPerOperation(profile.methods().get(0))).isEqualTo(3);
         assertThat(profile.cpuMicros()).isEqualTo(20_000);
         assertThat(profile.rowCacheBytes()).isEqualTo(1 << 20);
-        ServerCounters incomplete = new ServerCounters(ServerCounters.mean(List.of(PAGE, "")), 1, 0);
+        ServerCounters incomplete = new ServerCounters(ServerCounters.mean(List.of(PAGE, "")), 1, 0.2, 0);
         assertThat(after.since(incomplete).metrics()).isEmpty();
     }
 
     @Test
     void aServerWithoutMetricsLeavesANamedGap() {
         add("A", UNMEASURED);
-        profiles.add(
-                "default", new Trial.Result("only the baseline", Map.of(Figure.FAILURES, 0.0), Optional.of(BASELINE)));
+        profiles.add("default", new Trial.Result("only the baseline", Map.of(), Optional.of(BASELINE)));
 
         assertThat(findings().get(0)).contains("200 µs per operation").doesNotContain("method");
         assertThat(findings().get(1)).startsWith("The calls and caches of mine were not measured");
@@ -192,5 +191,32 @@ final class ProfilesTest {
         add("A", profile(1, bytes, Map.of()));
 
         assertThat(findings()).last().asString().contains(finding);
+    }
+
+    @Test
+    void theStorageAloneLeavesOutTheLogAndTheRestOfTheServer() {
+        for (int round = 0; round < BaselineReport.CONCLUSIVE_ROUNDS; round++) {
+            add("A", profile(5, 0, Map.of("get", 0.44)));
+        }
+
+        assertThat(table("The storage alone").markdown())
+                .contains(
+                        "| A | all calls µs/op | 44.00 | 88.00 | 2.0 × worse |",
+                        "| A | reads µs/op | 4.00 | 48.00 | 12.0 × worse |",
+                        "| A | apply µs/op | 10.00 | 10.00 | within the noise |",
+                        "| A | flush µs/op | 30.00 | 30.00 | within the noise |");
+    }
+
+    @Test
+    void theCompilersShareStandsBesideEachRateAndAHighOneIsAWarning() {
+        add("A", BASELINE);
+
+        assertThat(new BaselineReport(profiles).measurements("").markdown())
+                .contains(
+                        "| A | rate/s | 10,000 | 10,000 | too few rounds |\n| A | JIT compilers % of CPU | 25 | 25 |  |");
+        assertThat(Findings.ofCompilers(profiles))
+                .last()
+                .asString()
+                .contains("25 % of the CPU time of mine", "do not cite");
     }
 }

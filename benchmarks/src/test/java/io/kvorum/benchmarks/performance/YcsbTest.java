@@ -14,6 +14,7 @@ import io.kvorum.benchmarks.load.ClientAddress;
 import io.kvorum.benchmarks.load.LoadConnections;
 import io.kvorum.benchmarks.profile.Profile;
 import io.kvorum.benchmarks.profile.ServerCounters;
+import io.kvorum.benchmarks.profile.WarmUp;
 import io.kvorum.benchmarks.result.Figure;
 import io.kvorum.benchmarks.result.Trial;
 import io.kvorum.server.Kvorum;
@@ -83,7 +84,7 @@ final class YcsbTest {
 
     @Test
     void theTrialEndsWithDeletionsAndACompaction() throws InterruptedException {
-        List<Trial.Result> results = new YcsbTrial(5, 1e-9).run(clients);
+        List<Trial.Result> results = new YcsbTrial(5, 1e-9, WarmUp.NONE).run(clients);
 
         assertThat(results).map(Trial.Result::workload).endsWith("YCSB F", "YCSB deletions", "YCSB compaction");
         assertThat(results).allMatch(result -> result.figures().containsKey(Figure.CPU));

@@ -239,6 +239,12 @@ final class PluginReportTest {
         assertThat(page())
                 .contains("mine, workload ycsb", "no such storage", "-Dcompare.options=&#39;--checks=performance ");
 
+        assertThat(report(PASSED, "mine=", "--checks=performance", "--quick", "--workloads=kubernetes"))
+                .isEqualTo(1);
+        assertThat(page())
+                .contains("mine, workload kubernetes", "quick run are not comparable", "--workloads leaves out")
+                .containsPattern("Replay: .* --quick");
+
         assertThat(report(PASSED, "mine=--storage=mine", "--checks=performance"))
                 .isEqualTo(3);
         assertThat(page()).contains("the default server failed");
@@ -266,6 +272,7 @@ final class PluginReportTest {
         mine=               | --scenario=none.txt   | none.txt
         mine=               | --baseline=other      | 'other' is not one of mine
         mine=               | --cuts=0              | --cuts must be at least 1
+        mine=               | --workloads=replay    | --workloads must be among ycsb, kubernetes
         mine=               | --seconds=NaN         | --seconds must be positive
         mine=               | --replay-archive=none | --replay-archive:
         mine=               | mine=--wal=file       | two configurations are named mine

@@ -44,7 +44,7 @@ final class BaselineReportTest {
                 .forEach(rate -> comparison.add("put", "default", Map.of(Figure.RATE, rate)));
         DoubleStream.of(rates).forEach(rate -> comparison.add("put", "mine", Map.of(Figure.RATE, rate)));
         return new BaselineReport(comparison)
-                .measurements()
+                .measurements("")
                 .rows()
                 .get(0)
                 .get(4)
@@ -61,7 +61,7 @@ final class BaselineReportTest {
                     run % 3 == 0 ? "mine" : "default",
                     Map.of(Figure.RATE, Math.exp(random.nextGaussian())));
         }
-        assertThat(new BaselineReport(comparison).measurements().rows())
+        assertThat(new BaselineReport(comparison).measurements("").rows())
                 .filteredOn(row -> row.get(4).text().contains("×"))
                 .hasSizeLessThan(4);
     }
@@ -76,5 +76,17 @@ final class BaselineReportTest {
 
         assertThat(new BaselineReport(comparison).table())
                 .contains("| put | rate/s | 150 (100 to 200) | 300 (190 to 410) | within the spread |");
+    }
+
+    @Test
+    void withoutAWarmUpOnlySizesAreCompared() {
+        Comparison comparison = new Comparison(List.of("default", "mine"));
+        for (int round = 0; round < BaselineReport.CONCLUSIVE_ROUNDS; round++) {
+            comparison.add("put", "default", round(100, 2, 10, 100));
+            comparison.add("put", "mine", round(600, 3, 5, 100));
+        }
+
+        assertThat(new BaselineReport(comparison, false).measurements("").markdown())
+                .contains("| rate/s | 100 | 600 | not comparable |", "| on disk MiB | 10 | 5 | 2.0 × better |");
     }
 }
